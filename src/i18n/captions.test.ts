@@ -156,7 +156,7 @@ const EVENTS: readonly TraceEventData[] = [
   { kind: 'link-restored', from: 'n1', to: 'n2', stillPartitioned: true },
   { kind: 'dropped', msg: 1, sent: 0, type: 'MsgApp', from: 'n1', to: 'n2', why: 'user' },
   { kind: 'dropped', msg: 1, sent: 0, type: 'MsgApp', from: 'n1', to: 'n2', why: 'loss' },
-  { kind: 'timer-fired', member: 'n3', term: 1, ticks: 12 },
+  { kind: 'timer-fired', member: 'n3', term: 1, ticks: 12, timers: [] },
   { kind: 'campaign', member: 'n3', type: 'pre', term: 2, joint: false, quorum: 3, voters: 5, last: own },
   {
     kind: 'campaign',

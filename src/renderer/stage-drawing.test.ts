@@ -189,7 +189,8 @@ test('a heartbeat refills a timer by the time since the previous one', () => {
       at: after(ms),
     }).marks.filter(({ id }) => id.startsWith('member:n1:timer'))
   expect(timerAfter(700_000, 50)).not.toEqual(timerAfter(100_000, 50))
-  expect(timerAfter(700_000, 400)).toEqual(timerAfter(100_000, 400))
+  expect(timerAfter(700_000, 1500)).toEqual(timerAfter(100_000, 1500))
+  expect(timerAfter(100_000, 50).map(({ id }) => id)).toContain('member:n1:timer:heart')
 })
 
 test('a one-way cut points from the sender to the receiver, for every pair of members', () => {

@@ -63,3 +63,19 @@ test('on a phone, the card takes the list’s place, and closing it returns to t
   await clickButton(page, 'Close the explanation')
   expect(within(getList(page)).getByRole('button', { name: /^Why/ })).toHaveFocus()
 })
+
+test('Why? of an election has a row per voter, led by the first to time out', async () => {
+  const page = await openPage('#motion=reduced')
+  await clickButton(page, 'Crash n3')
+  await advanceTime(page, 3)
+  const rows = within(await askWhy(page, /n4 is elected/))
+    .getAllByRole('row')
+    .slice(1)
+  expect(rows.map((row) => [...row.children].map((cell) => cell.textContent).join(' | '))).toEqual([
+    'n4 | 1.1 s | 19 | itself',
+    'n5 | 1.3 s | 19 | n4',
+    'n2 | 1.3 s | 19 | n4, late',
+    'n1 | 1.6 s | 19 | n4',
+    'n3 | down | 19 | ',
+  ])
+})

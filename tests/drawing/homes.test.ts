@@ -5,13 +5,14 @@ import { LANGS } from '../../src/base/lang.ts'
 import type { MemberView, World } from '../../src/model/frames/world.ts'
 import {
   boxCenter,
+  circleOverlapDepth,
   inflateBox,
   overlapArea,
   overlaps,
   type Box,
 } from '../../src/renderer/graphics/geometry.ts'
 import { listDrawnItems, textBox } from '../../src/renderer/graphics/mark.ts'
-import { touchesSeat } from '../../src/renderer/layout/seat.ts'
+import { TINY_DISC_EMS, touchesSeat } from '../../src/renderer/layout/seat.ts'
 import { STAGE_SIZES } from '../support/stage-sizes.ts'
 import { createTestMemberView, createTestWorld, drawTestStage, createTestRequest } from '../support/worlds.ts'
 
@@ -93,5 +94,30 @@ test.each(STAGE_SIZES)(
       ),
     )
     expect(problems).toEqual([])
+  },
+)
+
+test.each(STAGE_SIZES)(
+  'on $name, a count of votes leaves its candidate’s timer in view',
+  ({ size, reserved }) => {
+    for (const count of [3, 5, 7, 9]) {
+      const names = range(count).map(NAMINGS[0]!)
+      const ballots = { pre: false, term: 5, quorum: 2, voters: names, outgoing: [], votes: [] }
+      const world = createTestWorld(
+        names.map((name) => createTestMemberView(name, { role: 'candidate', ballots })),
+      )
+      const { marks, layout } = drawTestStage(world, { size, reserved, isFreePlay: true })
+      const items = listDrawnItems(marks)
+      const counts = items.filter(({ kind }) => kind === 'quorum')
+      expect(counts).toHaveLength(count)
+      for (const { box, member } of counts) {
+        const disc = items.find((one) => one.kind === 'member' && one.member === member)!.box
+        // At the stage's edge, it may touch the outer half of the rim.
+        if (disc.width / 2 >= TINY_DISC_EMS * layout.minFontSize)
+          expect(circleOverlapDepth(box, boxCenter(disc), disc.width / 2)).toBeLessThanOrEqual(
+            Math.max(1.01, 0.0225 * disc.width),
+          )
+      }
+    }
   },
 )

@@ -1,7 +1,12 @@
 import { expect, test } from 'vitest'
 
 import { LAYER_PRESETS } from '../../src/model/frames/layers.ts'
-import { inflateBox, overlapArea } from '../../src/renderer/graphics/geometry.ts'
+import {
+  boxCenter,
+  circleOverlapDepth,
+  inflateBox,
+  overlapArea,
+} from '../../src/renderer/graphics/geometry.ts'
 import {
   listDrawnItems,
   termFillColor,
@@ -305,14 +310,13 @@ test.each([688, 358])(
   'at %i px, the article shows a large tally, and adds the rows below the same history',
   (width) => {
     const election = drawStep(playBuiltInStory('article-election'), 3, width)
-    const tally = election.find(({ id }) => /^quorum:n\d:text$/.test(id))
-    const band = listDrawnItems(election).find(({ kind }) => kind === 'quorum')!
-    // It has its cells above its text, and is as wide as its seat allows.
-    expect(election.filter(({ id }) => /^quorum:n\d:0:\d:face$/.test(id))).toHaveLength(3)
-    expect(band.box.height).toBeGreaterThan(3 * (tally?.kind === 'text' ? tally.size : Infinity))
-    expect(band.box.width).toBeGreaterThan(
-      listDrawnItems(election).find(({ kind }) => kind === 'member')!.box.width,
-    )
+    const items = listDrawnItems(election)
+    const count = items.find(({ kind }) => kind === 'quorum')!
+    const disc = items.find(({ kind, member }) => kind === 'member' && member === count.member)!.box
+    // It has a ballot for each voter, larger than the text, and leaves the timer in view.
+    const ballots = election.filter(({ id }) => /^quorum:n\d:0:\d:face$/.test(id))
+    expect(ballots.map((mark) => mark.kind === 'shape' && 16 * mark.scale > 12)).toEqual([true, true, true])
+    expect(circleOverlapDepth(count.box, boxCenter(disc), disc.width / 2)).toBeLessThanOrEqual(1.01)
     const [history = [], withRows = []] = [0, 1].map((step) =>
       drawStep(playBuiltInStory('article-compaction'), step, width),
     )

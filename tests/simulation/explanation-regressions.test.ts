@@ -177,15 +177,25 @@ test('the why-card of a commit counts a majority of acknowledgments', () => {
 })
 
 test.each([
-  ['crash n1\nwait until leader', ['timed-out']],
-  ['crash n1\nwait until leader\nwait 1s\ntransfer follower\nwait 1s', []],
+  ['crash n1\nwait until leader', 'first', 'Its timer ran out first.'],
+  [
+    'crash n1\nwait until leader\nwait 1s\ntransfer follower\nwait 1s',
+    'prompted',
+    'did not wait for its timer',
+  ],
 ])(
   'after %j, the card of the win gives the timer only if it ran out, and marks the dead voter',
-  (script, facts) => {
+  (script, start, text) => {
     const run = runScript(script)
     const card = whyCardFor(run, lastEvent(run, 'election'))
-    expect(card.relatedFacts.map(({ kind }) => kind)).toEqual(facts)
-    const silent = card.counts.flatMap(({ pips }) => pips).filter(({ state }) => state !== 'acked')
-    expect(silent).toEqual([{ name: 'n1', state: 'down' }, expect.objectContaining({ state: 'missing' })])
+    const race = card.relatedFacts.find((fact) => fact.kind === 'race')!
+    expect(race.start).toBe(start)
+    expect(textOf(card)).toContain(text)
+    expect(race.rows.filter(({ timer }) => timer !== null)).toHaveLength(start === 'first' ? 4 : 0)
+    expect(race.rows.filter(({ vote }) => vote.kind === 'counted')).toHaveLength(2)
+    expect(race.rows.find(({ member }) => member === 'n1')).toMatchObject({
+      status: 'down',
+      vote: { kind: 'none' },
+    })
   },
 )

@@ -1,4 +1,5 @@
 import { USER_CLIENT_NAME } from '../../model/input/client-name.ts'
+import { listLaterStarters } from '../../model/claims/race.ts'
 import type { ClaimOfKind, EntryReplicationStatus } from '../../model/claims/claim.ts'
 import {
   b,
@@ -23,8 +24,17 @@ import type { WhyCardRuleId } from '../../model/claims/why-card.ts'
 export const matchIndexFact: StateClaimTemplate<ClaimOfKind<'reached'>> = (f) =>
   p`${memberTextPart(f.leader)}’s matchIndex values are ${f.logs.join(', ')}: the ${ordinal(f.position)} highest is ${f.to}.`
 
-export const timedOutFact: StateClaimTemplate<ClaimOfKind<'timed-out'>> = (f) =>
-  p`${memberTextPart(f.member)} asked for votes because its election timer ran out. Each timer is random, so one member usually starts before the others.`
+export const raceFact: StateClaimTemplate<ClaimOfKind<'race'>> = (f) => {
+  const start = {
+    first: 'Its timer ran out first. Timeouts are random.',
+    timeout: 'Its timer ran out, though this was not the first campaign.',
+    prompted: 'It was told to campaign, and did not wait for its timer.',
+  }[f.start]
+  const [later = [], behind = []] = [listLaterStarters(f), f.rows.filter((row) => row.isTooFarBehind)].map(
+    (rows) => rows.map(({ member }) => member),
+  )
+  return p`${start}${later.length === 0 ? '' : p` The ${pluralize(later.length, 'timer', 'timers')} of ${memberListParts(later)} started later.`}${behind.length === 0 ? '' : p` ${memberListParts(behind)} could not win: ${pluralize(behind.length, 'its log is', 'their logs are')} behind.`}`
+}
 
 export const timerRestartedFact: StateClaimTemplate<ClaimOfKind<'timer-restarted'>> = (f) =>
   p`${memberTextPart(f.member)} restarts its election timer anyway, because the request carried a higher term.`

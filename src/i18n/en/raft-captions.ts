@@ -48,7 +48,7 @@ export const electionCaptions = {
         : p`${b`${memberTextPart(e.member)} loses the pre-vote for ${termPart(e.term)}.`} It starts no election, so its term stays the same.`
     }
     return e.result === 'won'
-      ? p`${b`${memberTextPart(e.member)} is elected leader of ${termPart(e.term)}.`} It won ${grants}. It sends heartbeats to prevent another election.`
+      ? p`${b`${memberTextPart(e.member)} is elected leader of ${termPart(e.term)}.`} ${e.isFirst === true ? p`Its timer ran out first. It won ${grants}.` : p`It won ${grants}. It sends heartbeats to prevent another election.`}`
       : p`${b`${memberTextPart(e.member)} loses the election for ${termPart(e.term)}.`} Too many voters rejected it, so it becomes a follower again.`
   },
   'quorum-lost': (e) =>

@@ -29,7 +29,7 @@ import { summaryTexts } from './summary-captions.ts'
 import {
   entryStatusCaption,
   matchIndexFact,
-  timedOutFact,
+  raceFact,
   timerRestartedFact,
   uncommittedEntriesFact,
   clientWaitFact,
@@ -95,7 +95,7 @@ export const texts: StartupTexts = {
     /** A tally is drawn as a graphic and has no text. */
     count: () => [],
     reached: matchIndexFact,
-    'timed-out': timedOutFact,
+    race: raceFact,
     'timer-restarted': timerRestartedFact,
     'uncommitted-entries': uncommittedEntriesFact,
     waited: clientWaitFact,

@@ -69,7 +69,7 @@ export const electionExplanations = {
       if (e.joint) return p`It has a majority of both halves of the joint configuration, and needs both.`
       return e.pre
         ? p`${e.grants} ${pluralize(e.grants, 'member', 'members')} would vote for it, and ${e.quorum} ${pluralize(e.quorum, 'is', 'are')} enough. Now it starts the real election.`
-        : p`It has ${e.grants} ${pluralize(e.grants, 'vote', 'votes')}, and ${e.quorum} ${pluralize(e.quorum, 'is', 'are')} enough. Entries from earlier terms commit along with the first entry of its own term.`
+        : p`It has ${e.grants} ${pluralize(e.grants, 'vote', 'votes')}, and ${e.quorum} ${pluralize(e.quorum, 'is', 'are')} enough.`
     },
   },
   'quorum-lost': {

@@ -1,3 +1,4 @@
+import { listLaterStarters } from '../../model/claims/race.ts'
 import type { ClaimOfKind, EntryReplicationStatus } from '../../model/claims/claim.ts'
 import {
   b,
@@ -15,8 +16,17 @@ import type { WhyCardRuleId } from '../../model/claims/why-card.ts'
 export const matchIndexFact: StateClaimTemplate<ClaimOfKind<'reached'>> = (f) =>
   p`据 ${memberTextPart(f.leader)} 所知，各成员的日志分别到 ${f.logs.join('、')}，从高到低第 ${f.position} 个是 ${f.to}。`
 
-export const timedOutFact: StateClaimTemplate<ClaimOfKind<'timed-out'>> = (f) =>
-  p`${memberTextPart(f.member)} 的选举计时器到期了，所以它请求投票。每个计时器的时长都是随机的，通常总有一个成员抢先。`
+export const raceFact: StateClaimTemplate<ClaimOfKind<'race'>> = (f) => {
+  const start = {
+    first: '它的计时器最先到期。选举超时是随机的。',
+    timeout: '它的计时器到期了，不过在这之前已经有过一次参选。',
+    prompted: '它是被要求参选的，没有等计时器到期。',
+  }[f.start]
+  const [later = [], behind = []] = [listLaterStarters(f), f.rows.filter((row) => row.isTooFarBehind)].map(
+    (rows) => rows.map(({ member }) => member),
+  )
+  return p`${start}${later.length === 0 ? '' : p`${memberListParts(later)} 的计时器开始得更晚。`}${behind.length === 0 ? '' : p`${memberListParts(behind)} 的日志落后，不可能当选。`}`
+}
 
 export const timerRestartedFact: StateClaimTemplate<ClaimOfKind<'timer-restarted'>> = (f) =>
   p`不过请求带来了更高的任期，所以 ${memberTextPart(f.member)} 还是重置了选举计时器。`

@@ -43,7 +43,7 @@ export const electionCaptions = {
         : p`${b`${memberTextPart(e.member)} 没有通过${termPart(e.term)}的预投票。`}它不发起选举，任期保持不变。`
     }
     return e.result === 'won'
-      ? p`${b`${memberTextPart(e.member)} 当选${termPart(e.term)}的领导者。`}${grants}。此后它靠心跳阻止新的选举。`
+      ? p`${b`${memberTextPart(e.member)} 当选${termPart(e.term)}的领导者。`}${e.isFirst === true ? p`它的计时器最先到期，${grants}。` : p`${grants}。此后它靠心跳阻止新的选举。`}`
       : p`${b`${memberTextPart(e.member)} 在${termPart(e.term)}落选。`}拒绝它的成员太多，它变回跟随者。`
   },
   'quorum-lost': (e) =>

@@ -68,7 +68,7 @@ export const electionExplanations = {
       if (e.joint) return p`新旧两个配置都要过半，它都拿到了。`
       return e.pre
         ? p`有 ${e.grants} 个成员愿意投给它，${e.quorum} 个就够了。现在它才正式参选。`
-        : p`它得到 ${e.grants} 票，${e.quorum} 票就够了。更早任期的条目，会随着它自己任期的第一个条目一起提交。`
+        : p`它得到 ${e.grants} 票，${e.quorum} 票就够了。`
     },
   },
   'quorum-lost': {

@@ -100,7 +100,7 @@ export const MILESTONES = {
   'pre-vote': { kind: 'election', rank: 'opening', motion: 1.8, span: 100 },
   campaign: { kind: 'election', rank: 'opening', motion: 3.2, span: 100 },
   // The campaign that a won pre-vote starts. It is no stage, because without its cue it would cut the pre-vote's short.
-  'votes-requested': { kind: 'election', rank: 'opening', motion: 1.7, span: 100 },
+  'votes-requested': { kind: 'election', rank: 'opening', motion: 1.8, span: 100 },
   // A further campaign, by a rival or in a stuck cluster.
   'campaign-again': { kind: 'election', rank: 'stage' },
 

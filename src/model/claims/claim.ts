@@ -2,6 +2,7 @@ import type { TermAndIndex, ProgressState } from '../raft-state.ts'
 import type { Name } from '../name.ts'
 import type { SimMicros } from '../position.ts'
 import type { DroppedProposal } from '../events/clients.ts'
+import type { RaceTimer } from '../events/elections.ts'
 import type { CaptionedEventKind } from '../events/event-specs.ts'
 import type { StorageEventKind } from '../events/storage-topics.ts'
 import type { TraceEventOf } from '../events/trace.ts'
@@ -30,6 +31,7 @@ export type ClusterStateClaim =
   | EntryReplicationStatus
   | PeerProgress
   | VoterTally
+  | ElectionRace
   | UnansweredWriteStatus
   | ({ readonly kind: 'dropped-write' } & DroppedProposal)
   | WriteOutcome
@@ -43,8 +45,6 @@ export type ClusterStateClaim =
       readonly position: number
       readonly to: number
     }
-  /** The member's present campaign began when its election timer ran out, and not on request. */
-  | { readonly kind: 'timed-out'; readonly member: Name }
   /** A rejected vote request carried a higher term, which reset the member's election timer. */
   | { readonly kind: 'timer-restarted'; readonly member: Name }
   /** The range of entries that a leader had appended but not committed when it stepped down. */
@@ -144,6 +144,30 @@ export type EntryCommitStatus =
   | 'old-term'
   | 'contested'
   | 'leaderless'
+
+/** The voters of the campaign that has just been decided for `member`. */
+export interface ElectionRace {
+  readonly kind: 'race'
+  readonly member: Name
+  /** Its timer ran out before any other member campaigned, or after one had, or it was told to campaign. */
+  readonly start: 'first' | 'timeout' | 'prompted'
+  /** The candidate, and then the others by the time that their timers had left. */
+  readonly rows: readonly RaceRow[]
+}
+
+export interface RaceRow {
+  readonly member: Name
+  readonly status: 'running' | 'paused' | 'down'
+  /** Its timer when the candidate's ran out. Null if it had none, or if the candidate was told to campaign. */
+  readonly timer: Omit<RaceTimer, 'member'> | null
+  readonly last: TermAndIndex
+  /** Whether its log is behind another, and too few of the voters that are up could vote for it. */
+  readonly isTooFarBehind: boolean
+  /** A `late` vote was granted, but not counted. A `pending` voter can be reached, but has not responded. */
+  readonly vote:
+    | { readonly kind: 'own' | 'counted' | 'late' | 'rejected' | 'pending' | 'cut-off' | 'none' }
+    | { readonly kind: 'rival'; readonly rival: Name }
+}
 
 /** The leader's replication progress for one follower (etcd's `tracker.Progress`). */
 export interface PeerProgress {

@@ -1,9 +1,24 @@
 import type { RaftRole, VoteRejectReason, MessageType, TermAndIndex } from '../raft-state.ts'
 import type { Name } from '../name.ts'
+import type { SimMicros } from '../position.ts'
 import type { TraceEventSpecTable } from './event-spec.ts'
 
+/** A member's election timer: the randomized timeout that it drew, and the time that is left. */
+export interface RaceTimer {
+  readonly member: Name
+  readonly timeout: SimMicros
+  readonly left: SimMicros
+}
+
 export type ElectionEvent =
-  | { readonly kind: 'timer-fired'; readonly member: Name; readonly term: number; readonly ticks: number }
+  /** `timers` are all that were running then, including the member's own. */
+  | {
+      readonly kind: 'timer-fired'
+      readonly member: Name
+      readonly term: number
+      readonly ticks: number
+      readonly timers: readonly RaceTimer[]
+    }
   | {
       readonly kind: 'role'
       readonly member: Name
@@ -34,6 +49,8 @@ export type ElectionEvent =
       readonly quorum: number
       readonly voters: number
       readonly last: TermAndIndex
+      /** Set if the member's own timer began the campaign, and no member had campaigned while that timer ran. */
+      readonly isFirst?: true
     }
   | {
       readonly kind: 'vote'
@@ -71,6 +88,8 @@ export type ElectionEvent =
       readonly joint: boolean
       readonly grants: number
       readonly quorum: number
+      /** As in its `campaign`. */
+      readonly isFirst?: true
     }
   | {
       readonly kind: 'quorum-lost'

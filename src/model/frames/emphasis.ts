@@ -122,7 +122,7 @@ export function createEmphasis(...fields: readonly (Partial<Emphasis> | null)[])
 export function listFreePlayParts(world: World): readonly FeaturedPart[] {
   const { status } = summarizeCluster(world)
   return [
-    ...(status === 'no-leader' ? (['countdowns'] as const) : []),
+    ...(status === 'no-leader' || status === 'electing' ? (['countdowns'] as const) : []),
     ...(status === 'electing' ? (['votes'] as const) : []),
     ...(world.links.cuts.length > 0 ? (['cuts'] as const) : []),
   ]

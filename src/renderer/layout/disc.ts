@@ -100,10 +100,10 @@ export function measureTimerDisc({ k, minFontSize }: Pick<StageLayout, 'k' | 'mi
   return {
     ...row,
     timer,
-    name: { y: -0.3 * r, size: 0.32 * r },
-    status: { y: -0.27 * r + 1.2 * size, size, width: 1.45 * r },
-    countdown: { y: 0.35 * r, size: Math.max(minFontSize, 0.25 * r) },
-    band: measureTallBand(r, 0.45 * r, minFontSize),
+    name: { y: -0.34 * r, size: 0.32 * r },
+    status: { y: -0.31 * r + 1.2 * size, size, width: 1.45 * r },
+    countdown: { y: 0.28 * r, size: Math.max(minFontSize, 0.27 * r) },
+    band: measureBand(r, minFontSize),
   }
 }
 

@@ -3,11 +3,10 @@ import { easeBackOut, least } from 'd3'
 
 import { type DiskFault, hasDiskFault, listDiskFaults } from '../../model/frames/disk-faults.ts'
 import { findCompactedNeed, findLogLag, isLeftBehind } from '../../model/frames/log-lag.ts'
-import { countPips } from '../../model/frames/voter-tallies.ts'
 import { isRemovedMember, type DiskView, type MemberView } from '../../model/frames/world.ts'
 import type { Name } from '../../model/name.ts'
 import { progressIn, type Interval } from '../graphics/animation.ts'
-import { boxAround, boxPath, circlePath, lerp, ORIGIN, type Box, type Point } from '../graphics/geometry.ts'
+import { boxAround, boxPath, circlePath, lerp, ORIGIN, type Box } from '../graphics/geometry.ts'
 import {
   shapeMark,
   termLineColor,
@@ -19,13 +18,14 @@ import {
   type MarkRole,
 } from '../graphics/mark.ts'
 import { RADIUS, STROKE, WEIGHT } from '../graphics/measures.ts'
-import { BASELINE_EMS, estimateTextWidth } from '../graphics/text-width.ts'
+import { BASELINE_EMS } from '../graphics/text-width.ts'
 import { type Band, measureBand } from '../layout/seat.ts'
-import { oncePerDrawing, type DrawContext, type DrawPass } from '../shared/draw-context.ts'
+import { type DrawContext, type DrawPass } from '../shared/draw-context.ts'
 import { CYLINDER } from '../shared/glyphs.ts'
-import { quorumBarMarks, quorumBarWidth, quorumCellOffset, responseMarks } from '../shared/quorum-bar.ts'
-import { findCount, type Count } from './counts.ts'
-import { formatSecondsLeft } from './timers.ts'
+import { findFittingText, fitLine, ICON_EMS, measureText } from './band-line.ts'
+import { countMarks, getCounts, measureBandBelowTimer } from './count-marks.ts'
+import { hasTimedOutFirst } from './counts.ts'
+import { findLatestReset, formatSecondsLeft, SILENT_TICKS } from './timers.ts'
 
 /** The parts of an event's time in which its band grows, and fades. */
 const EVENT_GROW: Interval = { from: 0, to: 1 / 8 }
@@ -33,13 +33,6 @@ const EVENT_FADE_OUT: Interval = { from: 7 / 8, to: 1 }
 /** A member that the leader can reach is labeled once it lacks this many committed entries. One is normal while a write spreads. */
 const MIN_LAG = 2
 
-/** The sizes of a count, in multiples of the font size: a cell beside its text, one above it, and the margin at each end. */
-const COUNT_EMS = { minCell: 0.76, cell: 1.1, tallCell: 1.45, pad: 0.55 }
-/** A band of this height, in multiples of the font size, has a count's cells above its text. */
-const MIN_TALL_EMS = 2.9
-
-/** The room that an icon takes in place of a text, in multiples of the font size. */
-const ICON_EMS = 0.6
 /** The icons, 14 units wide, for a band that has no room for any text. */
 const ICONS = {
   alert: 'M0-6V1.5M0 5.5V5.6',
@@ -69,10 +62,24 @@ export const bandsPass: DrawPass = (context) =>
     const center = context.layout.positions.get(name)
     if (center === undefined) return []
     const count = getCounts(context).get(name)
-    const label = count === undefined ? chooseLabel(member, context) : null
-    const marks =
-      count !== undefined ? countMarks(member, count, context) : label && labelMarks(name, label, context)
-    return transformMarks(withRole('note', marks ?? []), {
+    const label =
+      count === undefined
+        ? chooseLabel(member, context)
+        : count.isBeside
+          ? describeStart(member, context)
+          : null
+    const marks = [
+      ...(count === undefined ? [] : countMarks(member, count, context)),
+      ...(label === null
+        ? []
+        : labelMarks(
+            name,
+            label,
+            count === undefined ? context.disc.band : measureBandBelowTimer(name, context),
+            context,
+          )),
+    ]
+    return transformMarks(withRole('note', marks), {
       ...center,
       scale: context.layout.presence?.get(name) ?? 1,
     })
@@ -88,6 +95,7 @@ function chooseLabel(member: MemberView, context: DrawContext): Label | null {
   return (
     describeFault(member, context) ??
     describeAction(member, context) ??
+    describeHeartbeats(member, context) ??
     describeCountdown(member, context) ??
     reuse(`lag:${member.name}`, () => describeLag(member, context))
   )
@@ -145,6 +153,36 @@ function describeAction(member: MemberView, context: DrawContext): Label | null 
   return { texts, icon: 'disk', ink, progress }
 }
 
+/** Says why a member is counting votes. The first to time out keeps saying so, since that is why it wins. */
+function describeStart(member: MemberView, context: DrawContext): Label | null {
+  const { t, motion, colorTerm, has } = context
+  const { timingOut } = motion.of(member.name)
+  const label = { icon: 'clock', ink: termLineColor(colorTerm(member.term)) } as const
+  if (!has('message')) return null
+  if (hasTimedOutFirst(member, context)) {
+    const progress = Math.min(timingOut ?? 1, EVENT_FADE_OUT.from)
+    return { ...label, texts: [t('timedOutFirst'), t('timedOut')], progress }
+  }
+  return timingOut === undefined
+    ? describeFault(member, context)
+    : { ...label, texts: [t('timedOut')], progress: timingOut }
+}
+
+/** Says that a heartbeat has just reset a follower's timer, or for how long none has. */
+function describeHeartbeats(member: MemberView, context: DrawContext): Label | null {
+  const { style, at, age, t, colorTerm } = context
+  const { timer, role, tickMicros, term } = member
+  if (!style.notes.explainsResets || timer === null || role !== 'follower') return null
+  const reset = findLatestReset(member, context)
+  if (at - timer.startedAt > SILENT_TICKS * tickMicros)
+    return { texts: [t('noHeartbeats'), t('noHeartbeatsBrief')], icon: 'alert', ink: 'bad' }
+  if (reset === null || reset.progress === 1) return null
+  // A label that is still there does not grow again.
+  const isRenewed = age(reset.at - reset.gained) - age(reset.at) < reset.ms
+  const progress = Math.max(reset.progress, isRenewed ? EVENT_GROW.to : 0)
+  return { texts: [t('timerReset')], icon: 'check', ink: termLineColor(colorTerm(term)), progress }
+}
+
 /** Describes the time until a member starts an election. That of the first to do so has its term's color. */
 function describeCountdown(
   member: MemberView,
@@ -156,6 +194,14 @@ function describeCountdown(
     (one) => one.timer?.firesAt,
   )
   const seconds = formatSecondsLeft(member.timer.firesAt, at)
+  // Beside a candidate, these are the members that it has beaten.
+  if (world.members.some(({ ballots, status }) => ballots !== null && status === 'running'))
+    return {
+      texts: [t('timeLeft', { seconds }), t('secondsLeft', { seconds })],
+      icon: 'clock',
+      ink: 'i3',
+      role: 'timer',
+    }
   return {
     texts: [t('timeoutIn', { seconds }), t('secondsLeft', { seconds })],
     icon: 'clock',
@@ -179,26 +225,10 @@ function describeLag(member: MemberView, { style, world, t }: DrawContext): Labe
   return { texts, icon: 'behind', ink: isStale ? 'bad' : 'i1' }
 }
 
-/** Returns the width of a text in a band. It measures the widest digits, so that a running clock does not resize the band. */
-function measureText(text: string, { fontSize }: Band): number {
-  return estimateTextWidth(text.replace(/\d/g, '0'), fontSize, WEIGHT.bold)
-}
-
-/** Returns a box of one line at the bottom of a band, with room for contents of this width. */
-function fitLine(band: Band, contents: number): Box {
-  const height = Math.min(band.height, 1.9 * band.fontSize)
-  const width = contents + 2 * COUNT_EMS.pad * band.fontSize
-  return { x: -width / 2, y: band.y + band.height - height, width, height }
-}
-
-function findFittingText(texts: readonly string[], band: Band): string | undefined {
-  return texts.find((text) => fitLine(band, measureText(text, band)).width <= band.width)
-}
-
-function labelMarks(name: Name, label: Label, { disc, layout }: DrawContext): readonly Mark[] {
+function labelMarks(name: Name, label: Label, home: Band, { disc, layout }: DrawContext): readonly Mark[] {
   // Only a count is enlarged.
-  const fontSize = Math.min(disc.band.fontSize, measureBand(disc.radius, layout.minFontSize).fontSize)
-  const band = { ...disc.band, fontSize }
+  const fontSize = Math.min(home.fontSize, measureBand(disc.radius, layout.minFontSize).fontSize)
+  const band = { ...home, fontSize }
   const { texts, icon, ink, progress, gauge, role } = label
   const size = band.fontSize
   const text = findFittingText(texts, band)
@@ -233,126 +263,4 @@ function gaugeMark(id: string, { x, y, width, height }: Box, share: number): Mar
     height: height - 2 * inset,
   }
   return shapeMark(id, boxPath(box, RADIUS.pill), { fill: 'bad', opacity: 0.25 })
-}
-
-/** A count in its band, relative to the center of its disc. */
-interface PlacedCount extends Count {
-  readonly box: Box
-  readonly text: string
-  readonly size: number
-  readonly textCenter: Point
-  /** The middle of the left end of its cells, and their side. Null if there is only room for the text. */
-  readonly cells: { readonly left: Point; readonly side: number } | null
-}
-
-const getCounts = oncePerDrawing(
-  (context): ReadonlyMap<Name, PlacedCount> =>
-    new Map(
-      context.world.members.flatMap((member) => {
-        const count = findCount(member, context)
-        return count === null ? [] : [[member.name, placeCount(count, context)] as const]
-      }),
-    ),
-)
-
-/** Fits a count into a band: as cells with a text below or beside them, or else as a fraction of its quorum, or else as one cell. */
-function placeCount(
-  count: Count,
-  { disc: { band }, layout: { minFontSize }, t, hidesHints }: DrawContext,
-): PlacedCount {
-  const { kind, counts, cause } = count
-  const [texts, outcome] = cause === undefined ? [count.texts, count.outcome] : [[cause], cause]
-  const size = band.fontSize
-  const voters = counts[0].pips.length
-  const room = band.width - 2 * COUNT_EMS.pad * size
-  const nameCount = (n: number): string =>
-    t(({ ack: 'acksBrief', vote: 'votesBrief', 'pre-vote': 'preVotesBrief' } as const)[kind], { n })
-  const brief = outcome ?? nameCount(countPips(counts[0]))
-  const isJoint = counts.length > 1
-  if (!isJoint && band.height >= MIN_TALL_EMS * size) {
-    // The cells matter more than the text.
-    const textSize = Math.max(minFontSize, 0.84 * size)
-    const side = Math.min(
-      COUNT_EMS.tallCell * size,
-      room / quorumBarWidth(voters, 1),
-      (band.height - 1.3 * textSize) / 1.7,
-    )
-    const sizeOf = (one: string): number => Math.min(textSize, (size * room) / measureText(one, band))
-    const text = texts.find((one) => sizeOf(one) >= Math.max(minFontSize, 0.9 * textSize)) ?? brief
-    const width = quorumBarWidth(voters, side)
-    const left = { x: -width / 2 + side / 8, y: band.y + (band.height - 1.2 * textSize) / 2 }
-    const textCenter = { x: 0, y: band.y + band.height - 0.85 * textSize }
-    if (side >= COUNT_EMS.minCell * size && sizeOf(text) >= minFontSize)
-      return { ...count, box: band, text, size: sizeOf(text), textCenter, cells: { left, side } }
-  }
-  const textWidth = measureText(brief, band)
-  const side = Math.min(COUNT_EMS.cell * size, (room - textWidth) / quorumBarWidth(voters, 1))
-  if (!isJoint && side >= COUNT_EMS.minCell * size) {
-    const contents = quorumBarWidth(voters, side) + textWidth
-    const box = fitLine(band, contents)
-    const y = box.y + box.height / 2
-    const cells = { left: { x: -contents / 2, y }, side }
-    return { ...count, box, text: brief, size, textCenter: { x: (contents - textWidth) / 2, y }, cells }
-  }
-  const fraction = counts
-    .map((one) =>
-      hidesHints === true ? countPips(one) : `${Math.min(countPips(one), one.quorum)}/${one.quorum}`,
-    )
-    .join(' + ')
-  // "4/3 votes" would look like a mistake.
-  const isOver = !isJoint && (hidesHints === true || countPips(counts[0]) > counts[0].quorum)
-  const forms = isOver
-    ? [brief, String(countPips(counts[0]))]
-    : [outcome ?? t('fractionOf', { fraction, kind }), fraction.replaceAll(' ', '')]
-  const text = findFittingText(forms, band) ?? ''
-  const box = fitLine(band, text === '' ? ICON_EMS * size : measureText(text, band))
-  return { ...count, box, text, size, textCenter: { x: 0, y: box.y + box.height / 2 }, cells: null }
-}
-
-function countMarks(
-  { name, term: ownTerm }: MemberView,
-  { kind, counts, texts, box, text, size, textCenter, cells, opacity, isHopeless }: PlacedCount,
-  { colorTerm, hidesHints }: DrawContext,
-): readonly Mark[] {
-  const id = `quorum:${name}`
-  const term = colorTerm(ownTerm)
-  const ink = isHopeless === true ? 'bad' : termLineColor(term)
-  const bar = { kind, term, hidesQuorum: hidesHints, ...counts[0] }
-  const marks = [
-    shapeMark(id, boxPath(box, size), {
-      fill: 'bg2',
-      stroke: ink,
-      width: STROKE.regular,
-      item: { kind: 'quorum', member: name, text: (counts.length > 1 && text) || (texts[0] ?? ''), box },
-    }),
-    ...(cells === null ? [] : quorumBarMarks(`${id}:0`, bar, cells.left, cells.side)),
-    ...(text === ''
-      ? responseMarks(`${id}:icon`, kind, 'acked', textCenter, 0.85 * size, term)
-      : [
-          textMark(`${id}:text`, text, {
-            x: textCenter.x,
-            y: textCenter.y + BASELINE_EMS * size,
-            size,
-            weight: WEIGHT.bold,
-            fill: isHopeless === true ? 'bad' : 'i1',
-          }),
-        ]),
-  ]
-  return transformMarks(marks, { ...ORIGIN, opacity })
-}
-
-/** Returns the point in a member's band at which its latest vote or acknowledgment is counted, or null if it has no cells. */
-export function findCountCell(member: Name, isRejection: boolean, context: DrawContext): Point | null {
-  const [count, center] = [getCounts(context).get(member), context.layout.positions.get(member)]
-  if (count === undefined || center === undefined) return null
-  const {
-    cells,
-    counts: [bar],
-  } = count
-  if (cells === null) return null
-  const cell = isRejection
-    ? bar.pips.length - Math.max(1, countPips(bar, 'down'))
-    : Math.max(0, countPips(bar) - 1)
-  const offset = quorumCellOffset({ ...bar, hidesQuorum: context.hidesHints }, cell, cells.side)
-  return { x: center.x + cells.left.x + offset, y: center.y + cells.left.y }
 }

@@ -1,4 +1,4 @@
-/** The count that a member is taking: a candidate's votes, or a leader's acknowledgments. Its band draws it. */
+/** The count that a member is taking: a candidate's votes, or a leader's acknowledgments. */
 import { isLeaderCutOff } from '../../model/frames/reachability.ts'
 import { memberVoterSets } from '../../model/frames/voter-sets.ts'
 import {
@@ -43,7 +43,7 @@ export interface Count {
   /** Set once it is decided, to a word that replaces the numbers. */
   readonly outcome?: string
   /** Set at first, to the reason that it is taken, which replaces the text. */
-  readonly cause?: string
+  readonly cause?: string | undefined
   readonly opacity: number
   /** Set if it cannot reach a quorum. */
   readonly isHopeless?: boolean
@@ -124,6 +124,12 @@ function findCampaignCount(member: MemberView, context: DrawContext): Count | nu
   const { timingOut = 1 } = motion.of(name)
   const isFresh = timingOut < TIMEOUT_SHARE && countPips(counts[0]) === 1 && context.has('message')
   return { ...describeVotes(member, ballots.pre, counts, context), ...(isFresh && { cause: t('timedOut') }) }
+}
+
+/** Returns whether a member's latest campaign began with the first timeout. */
+export function hasTimedOutFirst({ name }: MemberView, { events, has }: DrawContext): boolean {
+  const campaign = events.findLast((event) => event.kind === 'campaign' && event.member === name)
+  return has('timer') && campaign?.kind === 'campaign' && campaign.isFirst === true
 }
 
 /** Counts the members that have voted for a leader. The late votes are added as they arrive. */

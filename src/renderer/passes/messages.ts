@@ -22,7 +22,7 @@ import {
 import { isFlightRelevantToCaption } from '../shared/emphasis.ts'
 import { withRole, shapeMark, transformMarks, type Mark } from '../graphics/mark.ts'
 import { describeMessage, messageGlyph } from './message-glyph.ts'
-import { findCountCell } from './band.ts'
+import { findCountCell } from './count-marks.ts'
 import type { StageLayout } from '../layout/layout.ts'
 import { WORKLOAD_CLIENT_NAME } from '../../model/input/client-name.ts'
 import { afterHold } from '../../model/playhead-time.ts'
@@ -238,7 +238,7 @@ function messageMarks(flight: Flight, style: MessageStyle, context: DrawContext)
   const { width } = layout.size
   const x = row !== null && row.x < width ? Math.min(row.x, width - box.width / 2) : target.x
   const position = lerpPoint(point, { x, y: target.y }, landed)
-  // On its way to the band, a response passes through its receiver unseen, so that it covers no text.
+  // On its way to the count, a response passes through its receiver unseen, so that it covers no text.
   const radii = cell !== null ? distance(position, track.destination) / context.disc.radius : Infinity
   return transformMarks(cell === null ? marks : withRole('counted', marks), {
     ...position,

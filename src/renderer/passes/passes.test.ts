@@ -66,7 +66,7 @@ describe('a band', () => {
       mark.kind === 'text' && /^(band|quorum):n1:text$/.test(mark.id) ? mark.text : [],
     )
 
-  test('holds one thing: a count, a fault, a vote, a countdown, or else the lag', () => {
+  test('holds one thing: a fault, a vote, a countdown, or else the lag', () => {
     const lagging = { last: { index: 12, term: 2 }, commit: 12, durable: 12 }
     const fault = { disk: { ...HEALTHY.members[0]!.disk, isFull: true as const } }
     const describeN1 = (changes: Partial<MemberView>, parts: readonly FeaturedPart[]) => {
@@ -79,7 +79,10 @@ describe('a band', () => {
       return drawnText(world, { emphasis: createEmphasis({ parts }) })
     }
     const all = ['votes', 'countdowns'] as const
-    expect(describeN1({ ...fault, role: 'candidate', ballots }, all)).toEqual(['1 vote'])
+    expect(describeN1({ ...fault, role: 'candidate', ballots }, all)).toEqual([
+      '1 vote, 2 needed',
+      'disk full',
+    ])
     expect(describeN1({ ...fault, vote: 'n3' }, all)).toEqual(['disk full'])
     expect(describeN1({ vote: 'n3' }, all)).toEqual(['voted for n3'])
     expect(describeN1({}, all)).toEqual(['times out in 1.3 s'])

@@ -5,13 +5,21 @@ import type { MemberView } from '../../model/frames/world.ts'
 import { progressIn, type Interval } from '../graphics/animation.ts'
 import { isFeatured } from '../shared/emphasis.ts'
 import type { DrawContext } from '../shared/draw-context.ts'
-import { arcPath, circlePath, clamp } from '../graphics/geometry.ts'
+import { arcPath, circlePath, clamp, polarToPoint } from '../graphics/geometry.ts'
 import { shapeMark, termLineColor, textMark, type Mark } from '../graphics/mark.ts'
 import { WEIGHT } from '../graphics/measures.ts'
+import { estimateTextWidth } from '../graphics/text-width.ts'
+import { MAX_EFFECT_MS } from '../shared/effects.ts'
+import { HEART, HEART_SIZE } from '../shared/glyphs.ts'
 
-/** Playback milliseconds in which a heartbeat refills an election timer. */
-const REFILL_MS = 300
+/** Playback milliseconds for which a heartbeat sits on the tip of an election timer, and the part in which it refills it. */
+const REFILL_MS = 750
+const REFILL_MOVE: Interval = { from: 0, to: 0.6 }
 const REFILL_FADE_OUT: Interval = { from: 2 / 3, to: 1 }
+/** A timer restarts at a tick, so one that has run for more ticks than this has missed a heartbeat. */
+export const SILENT_TICKS = 2.5
+/** The width of the heart, in multiples of the timer's. */
+const HEART_WIDTHS = 2.7
 /** The end of a timer's arc is a mark of its own, so that only a small area has to be repainted as it moves. */
 const [TIP_DEGREES, TIP_OVERLAP_DEGREES] = [15, 0.5]
 /** An arc moves in steps of about a pixel, so that its few outlines can be cached. */
@@ -28,6 +36,31 @@ export function formatSecondsLeft(deadline: SimMicros, at: number): string {
   return (Math.max(0, deadline - at) / 1e6).toFixed(1)
 }
 
+interface TimerReset {
+  /** When the heartbeat arrived, and the simulated time that it gave back. */
+  readonly at: SimMicros
+  readonly gained: SimMicros
+  /** The playback milliseconds for which it is shown, and the share of them that has passed. */
+  readonly ms: number
+  readonly progress: number
+}
+
+/** Returns the latest reset of a follower's timer by a heartbeat. One that ends a silence is shown for longer. */
+export function findLatestReset(
+  { name, lead, tickMicros }: MemberView,
+  { timerResets, at, electionMicros, age }: DrawContext,
+): TimerReset | null {
+  const contacts = timerResets.filter(
+    ({ from, to, arrivesAt }) => to === name && from === lead && arrivesAt <= at,
+  )
+  const arrival = contacts.findLast(({ type }) => type === 'MsgHeartbeat')?.arrivesAt
+  if (arrival === undefined) return null
+  const previous = contacts.findLast(({ arrivesAt }) => arrivesAt < arrival)?.arrivesAt ?? Infinity
+  const gained = clamp(arrival - previous, tickMicros, 2 * electionMicros)
+  const ms = gained > SILENT_TICKS * tickMicros ? MAX_EFFECT_MS : REFILL_MS
+  return { at: arrival, gained, ms, progress: clamp(age(arrival) / ms) }
+}
+
 /**
  * Draws the time left until a member starts an election, or until CheckQuorum makes a leader step down. A full circle is
  * twice the election timeout, so that the members' randomized timeouts can be compared. If its resets are featured, it is
@@ -38,24 +71,19 @@ export function timerMarks(
   context: DrawContext,
   isTranslucent: boolean,
 ): readonly Mark[] {
-  const { at, disc, has, electionMicros, timerResets, age, t } = context
+  const { at, disc, has, electionMicros, layout, t } = context
   const deadline =
     has('role') && isLosingQuorum(member, at) ? member.quorumCheck?.checksAt : member.timer?.firesAt
   if (deadline === undefined || !has('timer') || member.isLearner) return []
-  const contacts = timerResets.filter(
-    (flight) => flight.to === member.name && flight.from === member.lead && flight.arrivesAt <= at,
-  )
-  const heartbeat = contacts.findLast(({ type }) => type === 'MsgHeartbeat')
-  const refilled = clamp(heartbeat === undefined ? 1 : age(heartbeat.arrivesAt) / REFILL_MS)
-  const refilling = 1 - easeCubicOut(refilled)
-  // A heartbeat gives back the time since the previous message from the leader.
-  const arrival = heartbeat?.arrivesAt ?? 0
-  const previous = contacts.findLast(({ arrivesAt }) => arrivesAt < arrival)?.arrivesAt ?? Infinity
-  const gained = clamp(arrival - previous, member.tickMicros, 2 * electionMicros)
+  const isResetFeatured = isFeatured(context, 'timer-resets')
+  const reset = findLatestReset(member, context)
+  const gained = reset?.gained ?? 0
+  const refilled = reset?.progress ?? 1
+  const refilling = 1 - easeCubicOut(progressIn(REFILL_MOVE, refilled))
   const { radius, width } = disc.timer
   const full =
-    isFeatured(context, 'timer-resets') && member.timer !== null
-      ? deadline - (heartbeat?.arrivesAt ?? member.timer.startedAt)
+    isResetFeatured && member.timer !== null
+      ? deadline - (reset?.at ?? member.timer.startedAt)
       : 2 * electionMicros
   const degrees = (left: number): number =>
     clamp(STEP_DEGREES * Math.round((360 * left) / full / STEP_DEGREES), 0.1, 359.9)
@@ -66,6 +94,10 @@ export function timerMarks(
   const paint = { stroke: hue, width, round: !isSubject }
   const id = `member:${member.name}:timer`
   const { countdown } = disc
+  const meaning = member.timer === null ? '' : t('untilElection')
+  const hasMeaning = estimateTextWidth(meaning, layout.minFontSize) <= 1.25 * disc.radius
+  const opacity = 1 - progressIn(REFILL_FADE_OUT, refilled)
+  const heart = { ...polarToPoint(radius, end), scale: (HEART_WIDTHS * width) / HEART_SIZE, opacity }
   return [
     shapeMark(`${id}:track`, circlePath(radius), { stroke: 'bg3', width, roles: ['timer'] }),
     // In a translucent arc, the overlap with the tip would show.
@@ -81,6 +113,16 @@ export function timerMarks(
             weight: WEIGHT.bold,
             roles: ['timer', 'ornament'],
           }),
+          ...(hasMeaning && meaning !== ''
+            ? [
+                textMark(`${id}:meaning`, meaning, {
+                  y: countdown.y + 1.25 * layout.minFontSize,
+                  size: layout.minFontSize,
+                  fill: 'i2',
+                  roles: ['timer', 'ornament'],
+                }),
+              ]
+            : []),
         ]),
     ...(refilled < 1
       ? [
@@ -91,9 +133,20 @@ export function timerMarks(
               stroke: hue,
               width: (isSubject ? 1.6 : 1.35) * width,
               round: !isSubject,
-              opacity: 1 - progressIn(REFILL_FADE_OUT, refilled),
+              opacity,
             },
           ),
+          ...(context.draws('MsgHeartbeat') && has('heartbeat')
+            ? [
+                shapeMark(`${id}:heart`, HEART, {
+                  ...heart,
+                  fill: hue,
+                  stroke: 'bg0',
+                  width: 1.5,
+                  roles: ['ornament'],
+                }),
+              ]
+            : []),
         ]
       : []),
   ]

@@ -155,8 +155,8 @@ function floatingMarks(
     Math.max(estimateTextWidth(title, size, WEIGHT.bold), estimateTextWidth(explanation, FONT_SIZE.body)),
   )
   const height = Math.ceil(1.3 * size + 18)
-  const avoided = items.flatMap(({ message, box }) =>
-    style.skipsTransitions && message !== undefined ? box : [],
+  const avoided = items.flatMap(({ kind, message, box }) =>
+    kind === 'quorum' || (style.skipsTransitions && message !== undefined) ? box : [],
   )
   const places = subjects.flatMap(({ member, box: subject }) =>
     // A line from above or below would cross the member's name or its other rows.

@@ -20,6 +20,7 @@ import { RADIUS, STROKE } from '../graphics/measures.ts'
 import { placeInColumn } from '../layout/homes.ts'
 import { CARD_MIN_FONT_SIZE } from '../layout/logs-layout.ts'
 import { placeBox } from '../layout/place-box.ts'
+import { listCountBoxes } from '../passes/count-marks.ts'
 import {
   calloutCardMarks,
   calloutLineMarks,
@@ -85,7 +86,8 @@ function columnMarks(callout: OpenCallout, place: Box, { glide }: DrawContext): 
 }
 
 /** Draws a decision beside the member that makes it, with a pointer to it. */
-function floatingMarks(callout: OpenCallout, { glide, disc, style }: DrawContext): readonly Mark[] {
+function floatingMarks(callout: OpenCallout, context: DrawContext): readonly Mark[] {
+  const { glide, disc, style } = context
   const layout = glide.to
   const center = layout.positions.get(callout.member) ?? ORIGIN
   const scale = layout.minFontSize / CARD_MIN_FONT_SIZE
@@ -97,6 +99,7 @@ function floatingMarks(callout: OpenCallout, { glide, disc, style }: DrawContext
     width: natural.width * scale + 12,
     height: natural.height * scale + 12,
     near: center,
+    avoided: listCountBoxes(context),
     // A featured quorum is about all members, and its strip makes way.
     spare:
       layout.homes.quorum === undefined

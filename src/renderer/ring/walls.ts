@@ -34,6 +34,7 @@ import { FONT_SIZE, RADIUS, STROKE, WEIGHT } from '../graphics/measures.ts'
 import { BASELINE_EMS, estimateTextWidth } from '../graphics/text-width.ts'
 import { touchesSeat } from '../layout/seat.ts'
 import { layoutWalls, lineAxis, type Wall } from '../layout/walls.ts'
+import { listCountBoxes } from '../passes/count-marks.ts'
 import type { DrawContext, DrawPass } from '../shared/draw-context.ts'
 import { formatPartitionLabel } from '../shared/selection.ts'
 
@@ -165,7 +166,7 @@ export const wallLabelsPass: DrawPass = (context, below) => {
     below.some(({ roles }) => roles.includes('brace'))
   )
     return []
-  return reuse('wall labels', () =>
+  return reuse(`wall labels ${JSON.stringify(listCountBoxes(context))}`, () =>
     labelMarks(walls, world.links.groups ?? [], formatPartitionLabel(context), context),
   )
 }
@@ -180,7 +181,7 @@ function labelMarks(
   const { world, t, has, hidesHints, layout, shorten } = context
   const size = Math.max(FONT_SIZE.note, layout.minFontSize)
   const majority = findQuorumSide(sides, world)
-  const taken: Box[] = []
+  const taken = [...listCountBoxes(context)]
   /** Returns the room for a label on one of the walls, and takes it. */
   const take = (on: readonly Wall[], text: string): Box | undefined => {
     const width = estimateTextWidth(text, size, WEIGHT.bold) + size

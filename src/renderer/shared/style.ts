@@ -175,7 +175,7 @@ function computeStyle(options: StageOptions): StageStyle {
       namesVotesFor: !keepsVotes ? [] : mode === 'plain' ? ['candidate'] : ['candidate', 'leader'],
       hasCountdowns: isRing && features('countdowns') && !hidesHints,
       // The count includes etcd's own entries, which only the `index` layer shows.
-      hasLag: layers.has('index') && logs === undefined && !hidesHints,
+      hasLag: layers.has('index') && logs === undefined && !hidesHints && !isAboutTimers,
       hasStorageEvents: isRing && layers.has('wal') && mode === 'plain',
     },
     requests: {

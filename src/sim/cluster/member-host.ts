@@ -23,6 +23,7 @@ import type { ServerLogLine } from '../../etcd/server/server-log-line.ts'
 import type { ServerState } from '../../etcd/server/server-state.ts'
 import type { RaftEvent } from '../../etcd/raft/raft-event.ts'
 import type { SimClusterState } from './cluster-state.ts'
+import { listRaceTimers, recordCampaign } from './election-race.ts'
 import { emitLogLine } from './log-lines.ts'
 import type { SimMember } from './member.ts'
 import { isNameTaken, onConfChangeApplied } from './membership.ts'
@@ -82,11 +83,18 @@ class MemberHost implements ServerHost {
   }
 
   raft(events: readonly RaftEvent[]): void {
+    const { cluster, member } = this
     for (const event of events) {
-      const facts = raftEventToTrace(this.member.name, event, this.nameOf, this.describeEntries)
+      if (event.kind === 'timer-fired') {
+        cluster.emit({ member: member.name, ...event, timers: listRaceTimers(cluster, member, event.ticks) })
+        continue
+      }
+      if (event.kind === 'campaign') recordCampaign(cluster, member, events.slice(0, events.indexOf(event)))
+      const facts = raftEventToTrace(member.name, event, this.nameOf, this.describeEntries)
       if (facts === null) continue
-      this.cluster.emit(facts)
-      if (event.kind === 'role' && event.to === 'leader') startWorkload(this.cluster)
+      const isFirst = (facts.kind === 'campaign' || facts.kind === 'election') && member.timedOutFirst
+      cluster.emit(isFirst ? { ...facts, isFirst } : facts)
+      if (event.kind === 'role' && event.to === 'leader') startWorkload(cluster)
     }
   }
 

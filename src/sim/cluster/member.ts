@@ -51,6 +51,9 @@ export class SimMember {
   lastPause: { readonly from: SimMicros; readonly until: SimMicros | null } | null = null
   /** Time of the process's next tick. Ticks fall on `tickPhase` plus multiples of the tick interval. */
   nextTickAt: SimMicros = 0
+  /** When its latest campaign began, and whether its timer had run out before any other member campaigned. */
+  campaignedAt: SimMicros = Number.MIN_SAFE_INTEGER
+  timedOutFirst = false
   sync: { readonly startedAt: SimMicros; readonly doneAt: SimMicros } | null = null
   clock = MachineClock.ACCURATE
   /** True if the latest process was started with `--unsafe-no-fsync`. */

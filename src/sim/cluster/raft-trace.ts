@@ -12,7 +12,7 @@ import type { RaftEvent } from '../../etcd/raft/raft-event.ts'
  */
 export function raftEventToTrace(
   member: Name,
-  event: RaftEvent,
+  event: Exclude<RaftEvent, { readonly kind: 'timer-fired' }>,
   nameOf: (id: Id64) => Name,
   describeEntries: (event: Extract<RaftEvent, { readonly entries: unknown }>) => readonly EntrySummary[],
 ): TraceEventData | null {
@@ -50,7 +50,6 @@ export function raftEventToTrace(
       return null
     case 'append-ignored':
     case 'snapshot-ignored':
-    case 'timer-fired':
     case 'campaign':
     case 'election':
     case 'quorum-lost':

@@ -15,11 +15,11 @@ import {
 } from './explain-context.ts'
 import { isBlockedOnFsync } from '../../model/frames/cluster-condition.ts'
 import { explainFailedRequest, explainWriteFate } from './explain-failed-request.ts'
+import { explainRace } from './explain-race.ts'
 import {
   tallyVotersWithEntry,
   tallyRunningVoters,
   tallyEachHalf,
-  voteStateOf,
   type Pip,
 } from '../../model/frames/voter-tallies.ts'
 import { getEntryReplicationStatus } from '../../model/frames/entry-status.ts'
@@ -39,8 +39,7 @@ export function explainEvent(event: TraceEvent, context: WhyCardInputs): WhyCard
       return createWhyCard(
         event,
         event.result === 'lost' ? 'cannot-win' : event.pre ? 'pre-vote' : 'majority-wins',
-        [event.result === 'won' ? timedOutFact(event, context) : null],
-        tallyElectionVotes(event, context),
+        [explainRace(event, context)],
       )
     case 'append-rejected':
       return createWhyCard(event, 'log-matching')
@@ -330,40 +329,6 @@ function explainRejectedChange(
     default:
       return createWhyCard(event, 'valid-change')
   }
-}
-
-/** Returns a fact if the candidate's own timer has started its campaign. */
-function timedOutFact(
-  { member }: TraceEventOf<'election'>,
-  { past }: WhyCardInputs,
-): ClusterStateClaim | null {
-  const start = past.findLast((event) => {
-    if (event.kind === 'input') return event.input.kind === 'campaign' && event.input.member === member
-    if (event.kind === 'campaign') return event.member === member && event.type === 'transfer'
-    return (event.kind === 'timer-fired' || event.kind === 'started') && event.member === member
-  }, past.firstRetainedId)
-  return start?.kind === 'timer-fired' ? { kind: 'timed-out', member } : null
-}
-
-/** Tallies the votes that a candidate had received when its election was decided. */
-function tallyElectionVotes(
-  { member, term, pre, id }: TraceEventOf<'election'>,
-  { world, past }: WhyCardInputs,
-): readonly VoterTally[] {
-  const votes: TraceEventOf<'tally'>[] = []
-  for (let i = id; i >= past.firstRetainedId; i--) {
-    const event = past.at(i)
-    if (event.kind === 'campaign' && event.member === member) break
-    if (event.kind === 'tally' && event.member === member && event.term === term && event.pre === pre)
-      votes.unshift(event)
-  }
-  return tallyEachHalf(world, { of: 'votes', by: member, term, index: 0 }, (name) => {
-    const state = voteStateOf(name, votes)
-    // A vote that is still on its way must not look like one that can never come.
-    return state === 'missing' && world.members.some((one) => one.name === name && one.status === 'down')
-      ? 'down'
-      : state
-  })
 }
 
 /** Tallies the voters whose match index had reached an entry when the leader committed it. */

@@ -10,7 +10,7 @@ import { eventsInSameStep } from './explain-context.ts'
  * decision.
  */
 export function findDecidingSourceLine(
-  { subject, counts }: WhyCardData,
+  { subject }: WhyCardData,
   context: WhyCardInputs,
 ): SourceLineDecision | null {
   switch (subject.kind) {
@@ -18,8 +18,9 @@ export function findDecidingSourceLine(
       return voteDecision(subject, context)
     case 'election': {
       const { result, grants: granted, quorum } = subject
-      if (counts.length !== 1 || subject.joint) return null
-      const missing = counts[0]?.pips.filter(({ state }) => state === 'missing').length ?? 0
+      if (subject.joint) return null
+      // A candidate gives up at the rejection that puts the quorum out of reach.
+      const missing = quorum - 1 - granted
       return result === 'won'
         ? { site: 'won', values: { granted, quorum }, result: true }
         : { site: 'lost', values: { granted, missing, quorum }, result: 'VoteLost' }

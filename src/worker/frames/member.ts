@@ -3,6 +3,7 @@ import type { FileInfo } from '../../etcd/disk/disk.ts'
 import type { RaftStatus } from '../../etcd/raft/status.ts'
 import { isDiskFullError } from '../../etcd/server/storage/no-space.ts'
 import type { ServerState } from '../../etcd/server/server-state.ts'
+import { findElectionTimer } from '../../sim/cluster/election-race.ts'
 import type { SimMember } from '../../sim/cluster/member.ts'
 import { parseWalSegmentPath } from '../../etcd/wal/segments.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
@@ -12,7 +13,6 @@ import {
   type MemberView,
   type PeerProgressView,
   type QuorumCheckView,
-  type ElectionTimerView,
   MAX_LISTED_KEYS,
   type KeyListView,
   type SameTermEntryRange,
@@ -73,7 +73,7 @@ function projectRunning(sim: Simulation, member: SimMember): MemberView {
     applied: server.applied,
     revision: server.kv.rev,
     list: buildKeyListView(server.kv, member.lastKvStore),
-    timer: timerOf(member, status),
+    timer: findElectionTimer(member, status),
     quorumCheck: quorumCheckOf(sim, member, status),
     ballots: ballotsOf(sim, status),
     transferee: nameOf(sim, status.leadTransferee),
@@ -138,14 +138,6 @@ export function findDurableEnd({ node, durableIndex }: ServerState): number {
   let index = durableIndex
   while (index >= node.firstIndex && node.storage.term(index) !== node.term(index)) index--
   return index
-}
-
-/** Computes the election timer. It counts whole ticks, so it started at the member's last tick before the reset. */
-function timerOf(member: SimMember, status: RaftStatus): ElectionTimerView | null {
-  if (status.role === 'leader' || member.status !== 'running') return null
-  const tick = member.tickMicros
-  const startedAt = member.nextTickAt - (status.electionElapsed + 1) * tick
-  return { startedAt: Math.max(0, startedAt), firesAt: startedAt + status.randomizedElectionTimeout * tick }
 }
 
 function quorumCheckOf(sim: Simulation, member: SimMember, status: RaftStatus): QuorumCheckView | null {

@@ -4,11 +4,13 @@ import type { Name } from '../../../src/model/name.ts'
 import type { SimMicros } from '../../../src/model/position.ts'
 import type { Simulation } from '../../../src/sim/cluster/simulation.ts'
 import type { ClaimCheckers } from './check.ts'
+import { findCampaignStart, verifyTimers } from './race-claims.ts'
 import { memberHasEntry, findCausingMessage, memberNameOf, raftStatusOf } from './sim-queries.ts'
 
 /** Claim checkers for campaigns, votes and leadership. */
 export const electionClaimCheckers = {
-  'timer-fired': ({ member, ticks }, seen) => seen.before(member).raft?.randomizedElectionTimeout === ticks,
+  'timer-fired': (claim, seen) =>
+    seen.before(claim.member).raft?.randomizedElectionTimeout === claim.ticks && verifyTimers(claim, seen),
   campaign: ({ cause, member, type, term, joint, quorum, voters, last }, { sim, before }) => {
     const raft = raftStatusOf(sim, member)
     const was = before(member).raft
@@ -69,7 +71,8 @@ export const electionClaimCheckers = {
         return false
     }
   },
-  election: ({ member, result, pre, term, joint, grants, quorum }, { sim, before }) => {
+  election: ({ member, result, pre, term, joint, grants, quorum, isFirst = false }, { sim, before }) => {
+    if (isFirst !== findCampaignStart(sim, member).isFirst) return false
     const raft = raftStatusOf(sim, member)
     const was = before(member).raft
     // A member whose own vote is a quorum campaigns, wins and becomes leader in one step.

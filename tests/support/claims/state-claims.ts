@@ -6,8 +6,6 @@ import type {
   EntryReplicationStatus,
   ClusterStateClaim,
 } from '../../../src/model/claims/claim.ts'
-import type { TraceEvent } from '../../../src/model/events/trace.ts'
-import { comparePos } from '../../../src/model/position.ts'
 import type { Name } from '../../../src/model/name.ts'
 import type { RaftStatus } from '../../../src/etcd/raft/status.ts'
 import type { SimMember } from '../../../src/sim/cluster/member.ts'
@@ -19,6 +17,7 @@ import {
   committedTermAt,
   memberTermAtIndex,
 } from './sim-queries.ts'
+import { verifyRace } from './race-claims.ts'
 import type { ClaimCheckEvidence } from './run-observer.ts'
 
 type StateCheckers = {
@@ -54,14 +53,7 @@ export const stateClaimCheckers: StateCheckers = {
       .sort((a, b) => b - a)
     return known.join() === logs.join() && known[position - 1] === to && position === raft.quorum
   },
-  'timed-out': ({ member }, { sim }) => {
-    const own = sim.trace.since(0).filter((event) => 'member' in event && event.member === member)
-    const isInStepOf = (campaign: TraceEvent, kind: TraceEvent['kind']): boolean =>
-      own.some((event) => event.kind === kind && comparePos(event, campaign) === 0 && event.id < campaign.id)
-    // A won pre-vote starts the second half of the same campaign.
-    const first = own.findLast((event) => event.kind === 'campaign' && !isInStepOf(event, 'election'))
-    return first !== undefined && isInStepOf(first, 'timer-fired')
-  },
+  race: verifyRace,
   'timer-restarted': ({ member }, { sim, before }) => {
     const [was, is] = [before(member).raft, raftStatusOf(sim, member)]
     return is?.electionElapsed === 0 && was !== null && was.term < is.term

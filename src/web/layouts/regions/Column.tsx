@@ -33,7 +33,7 @@ export function Column() {
         className={styles.top}
         style={{ '--height': height } as CSSProperties}
         data-stays={isReached || hasWhyCard || undefined}
-        data-card={card !== null || undefined}
+        data-card={hasWhyCard ? 'why' : card === null ? undefined : 'selection'}
         onPointerMove={() => setReached(true)}
         onPointerLeave={({ pointerType }) => pointerType === 'mouse' && setReached(false)}
         onClick={({ target, currentTarget }) => setReached(card !== null || target === currentTarget)}

@@ -1,5 +1,5 @@
 import { X } from 'lucide-react'
-import { useEffect, useEffectEvent, useLayoutEffect, useMemo, useRef } from 'react'
+import { type SyntheticEvent, useEffect, useEffectEvent, useLayoutEffect, useMemo, useRef } from 'react'
 
 import { MemberName } from '../shared/MemberName.tsx'
 import { findSceneForEvent } from '../../../model/events/event-display.ts'
@@ -25,6 +25,7 @@ import { usePlaybackHold } from '../shared/session-hooks.ts'
 import { useWorkerQuery } from '../shared/use-worker-query.ts'
 import { useWhyCard } from '../shared/why-context.tsx'
 import { DecisionSourceExcerpt } from './DecisionSourceExcerpt.tsx'
+import { RaceTable } from './RaceTable.tsx'
 import { buildWhyQuery, describeWhy } from './why-text.ts'
 import styles from './WhyCard.module.css'
 import { getLanguagePack } from '../../../i18n/translator.ts'
@@ -57,6 +58,7 @@ export function WhyCard() {
   if (answer === null || words === null) return null
   const { card: why, code } = answer
   const { title, text } = words
+  const race = why?.relatedFacts.find((fact) => fact.kind === 'race')
   return (
     <article
       className={styles.card}
@@ -82,6 +84,9 @@ export function WhyCard() {
       <div className={styles.body}>
         {why?.subject.kind === 'vote' && [null, 'stale-log'].includes(why.subject.reason) && (
           <LastEntryComparison vote={why.subject} />
+        )}
+        {race !== undefined && why?.subject.kind === 'election' && (
+          <RaceTable race={race} term={why.subject.term} />
         )}
         {why?.counts.map((count, i) => (
           <TallyBar key={i} count={count} />
@@ -129,42 +134,53 @@ function Sources({ why }: { readonly why: WhyCardData }) {
   const off = config === null ? [] : findDisabledPrerequisiteRules(why.rule, config)
   const bugs = config === null ? [] : findBugsBreakingRule(why.rule, config)
   return (
-    <dl className={styles.sources}>
+    <>
       {errorMessage !== null && (
-        <>
+        <dl className={styles.sources}>
           <dt>{t('why.answer')}</dt>
           <dd>
             <code translate="no">{errorMessage}</code>
           </dd>
-        </>
+        </dl>
       )}
-      <dt>{t('why.rule')}</dt>
-      <dd className={styles.rule}>
-        {rule}
-        {off.length > 0 && (
-          <strong className={styles.off}>
-            {t('why.offHere')}{' '}
-            {off.map((one) => t(`rules.${one}`)).join(getLanguagePack(t.lang).locale.semicolon)}
-          </strong>
-        )}
-        {bugs.length > 0 && (
-          <strong className={styles.off}>
-            {t('why.bugsHere')} {bugs.map((issue) => `#${issue}`).join(', ')}
-          </strong>
-        )}
-      </dd>
-      <dt>{t('why.source')}</dt>
-      <dd>
-        {formatRuleCitation(why.rule, t.lang)}; <code translate="no">{WHY_CARD_RULES[why.rule].code}</code>
-      </dd>
-      {etcdDifference !== undefined && (
-        <>
-          <dt>{t('why.departs')}</dt>
-          <dd>{etcdDifference}</dd>
-        </>
-      )}
-    </dl>
+      {/* A rule that does not hold in this run is part of the answer. */}
+      <details className={styles.rule} open={off.length + bugs.length > 0} onToggle={revealOpened}>
+        <summary className={controls.link}>{t('why.theRule')}</summary>
+        <p>
+          {rule}
+          {off.length > 0 && (
+            <strong className={styles.off}>
+              {t('why.offHere')}{' '}
+              {off.map((one) => t(`rules.${one}`)).join(getLanguagePack(t.lang).locale.semicolon)}
+            </strong>
+          )}
+          {bugs.length > 0 && (
+            <strong className={styles.off}>
+              {t('why.bugsHere')} {bugs.map((issue) => `#${issue}`).join(', ')}
+            </strong>
+          )}
+        </p>
+        <dl className={styles.sources}>
+          <dt>{t('why.source')}</dt>
+          <dd>
+            {formatRuleCitation(why.rule, t.lang)};{' '}
+            <code translate="no">{WHY_CARD_RULES[why.rule].code}</code>
+          </dd>
+          {etcdDifference !== undefined && (
+            <>
+              <dt>{t('why.departs')}</dt>
+              <dd>{etcdDifference}</dd>
+            </>
+          )}
+        </dl>
+      </details>
+    </>
   )
+}
+
+/** Scrolls a rule that the reader has unfolded into view. */
+function revealOpened({ currentTarget: details }: SyntheticEvent<HTMLDetailsElement>): void {
+  if (details.open && details.contains(document.activeElement)) details.scrollIntoView({ block: 'nearest' })
 }
 
 /** Returns etcd's own error message for a rejected member change or a fatal exit, or null. */
