@@ -73,8 +73,8 @@ test('Why? of an election has a row per voter, led by the first to time out', as
     .slice(1)
   expect(rows.map((row) => [...row.children].map((cell) => cell.textContent).join(' | '))).toEqual([
     'n4 | 1.1 s | 19 | itself',
-    'n5 | 1.3 s | 19 | n4',
-    'n2 | 1.3 s | 19 | n4, late',
+    'n5 | 1.3 s | 19 | n4, late',
+    'n2 | 1.3 s | 19 | n4',
     'n1 | 1.6 s | 19 | n4',
     'n3 | down | 19 | ',
   ])
