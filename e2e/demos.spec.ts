@@ -104,8 +104,8 @@ function listDemosOn(display: (typeof DISPLAYS)[number]): readonly string[] {
 /** A kind of mark and a part of its text, which the last step of a demo must show. */
 const HELD_MARKS: Partial<Record<string, readonly [string, string]>> = {
   'revision-history': ['db-row', 'riga'],
-  'wal-rotation': ['wal-segment', '0000000000000002-'],
-  snapshot: ['snapshot', '18'],
+  'wal-rotation': ['wal-segment', '0000000000000003-'],
+  snapshot: ['snapshot', '13'],
 }
 
 /** Steps through the open demo or what-if to its last step. With `opensMenus`, it opens the menus there. */

@@ -10,7 +10,7 @@ const OUTCOMES: Readonly<Record<string, RegExp>> = {
   'rejected-vote': /^quorum: 1 of 5: lost/,
   commit: /^quorum: 3 of 5: a majority: committed$/,
   'revision-history': /^revision: 8 city=rome$/,
-  'wal-rotation': /^wal-segment: 0{15}2-[\da-f]{16}\.wal$/,
+  'wal-rotation': /^wal-segment: 0{15}3-[\da-f]{16}\.wal$/,
 }
 
 /** The playback time that each frame skips. In real time, a demo takes about 20 s. */

@@ -226,7 +226,7 @@ export interface DrawnFrame {
 }
 
 export interface DrawnMark {
-  /** Such as `member`, `entry`, `token`, `message`, `client`, `quorum` or `callout`. More kinds may be added. */
+  /** Such as `member`, `entry`, `token`, `message`, `client`, `quorum`, `callout` or `file`. More kinds may be added. */
   readonly kind: string
   /** Stable while the thing moves. */
   readonly id: string

@@ -30,6 +30,22 @@ async function showDiskOf(page: Page, name: string): Promise<void> {
   expect(getPanel(page)).toHaveTextContent(`${name} only`)
 }
 
+test('in the WAL view, the keyboard selects any member’s file, and a card decodes its name', async () => {
+  const page = await openPage('#motion=reduced&view=wal')
+  await clickButton(page, 'Write 10')
+  await advanceTime(page, 1)
+  for (const [name, title, text] of [
+    [/^File 0+1-0+c\.wal on n1$/, 'WAL segment', /on n1.*hex 1sequence number 1hex cstarts at entry 12/],
+    [/^Snapshot at entry 26$/, 'Snapshot file', /on n3.*0+2-0+1a\.snap.*term 2hex 1acovers up to entry 26/],
+    [/^File db on n5$/, 'db file', /on n5.*member\/snap\/db/],
+  ] as const) {
+    page.getByRole('button', { name }).focus()
+    await page.user.keyboard('{Enter}')
+    expect(page.getByRole('region', { name: title })).toHaveTextContent(text)
+  }
+  expect(page.getByRole('toolbar', { name: 'Inside n3' })).toBeInTheDocument()
+})
+
 test('a smaller segment size applies from now on, can be undone, and each file can be opened', async () => {
   const page = await openPage(SMALL_WAL)
   const getSlider = (name: RegExp) => page.getByRole('slider', { name })

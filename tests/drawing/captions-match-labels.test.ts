@@ -56,7 +56,11 @@ test('a segment that the caption calls no longer needed lies before the snapshot
     ({ kind, text }) => kind === 'wal-segment' && released.some(({ name }) => name === text),
   )
   expect(files).not.toEqual([])
-  for (const { box } of files) expect(box.x + box.width).toBeLessThan(flag.x + flag.width)
+  const rowTop = Math.max(
+    ...items.flatMap(({ kind, box }) => (kind === 'wal-segment' && box.y < flag.y ? box.y : [])),
+  )
+  // A file in an earlier row is before the flag, wherever it ends.
+  for (const { box } of files) expect(box.y < rowTop || box.x + box.width < flag.x + flag.width).toBe(true)
 })
 
 test('a crash that takes a new segment away does not say that the disk remains', () => {

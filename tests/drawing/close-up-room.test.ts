@@ -64,6 +64,7 @@ test.each(CLOSE_UPS)('the text of the %s close-up has room, and at most three si
         const row = rows.length > 0 && rng.chance(1, 3) ? rng.pick(rows) : undefined
         const options = {
           canAct: rng.chance(1, 2),
+          isFreePlay: view === 'wal' && rng.chance(1, 2),
           key: row?.key ?? null,
           entry: row !== undefined && rng.chance(1, 2) ? row.index : null,
         }

@@ -131,9 +131,9 @@ const DEMO_RESULTS: readonly (readonly [string, boolean, readonly (string | null
   ['read-the-past', true, ['get city · city=rome', 'compacted at 8', 'read at 6', null]],
   ['compaction', false, ['bern', 'compacted at 9', null, null]],
   ['compaction', true, ['db file: 57 kB', '11 of 14 pages free', 'db file: 20 kB', null]],
-  ['wal-rotation', false, ['11', 'over 390 B', 'new file 2, from entry 14 (hex e)', '14']],
-  ['snapshot', false, ['15', 'the db is this far', 'Snapshot at 18', 'a restart replays 2 entries', null]],
-  ['purge', false, [null, 'the next purge deletes 2 files', 'purging 2 files', null, null]],
+  ['wal-rotation', false, ['17', 'over 390 B', 'new file 3, from entry 20 (hex 14)', '20']],
+  ['snapshot', false, ['12', 'taking a snapshot', 'a restart replays 0 entries', 'Snapshot at 13', '14']],
+  ['purge', false, ['16', 'the next purge deletes it', 'purging 2 files', '2 files deleted', null]],
 ]
 
 // A story ends its steps at shares of a hold, which must match the close-ups' phases.

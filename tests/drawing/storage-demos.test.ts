@@ -43,34 +43,39 @@ function textsOf(marks: readonly Mark[], id: RegExp): readonly string[] {
   )
 }
 
-test('the snapshot shortens the bracket step by step, and makes the second replay the shorter one', async () => {
-  const stepMs = 100
-  for (const frames of await film('snapshot', SIZES, stepMs)) {
-    const labels = frames.map((marks) => textsOf(marks, /^wal:replay$/).join())
-    const counts = labels.map((text) => Number(/\d+(?=\D*$)/.exec(text)))
-    expect(
-      new Set(counts.slice(counts.lastIndexOf(18), counts.indexOf(0, counts.lastIndexOf(18)))).size,
-    ).toBeGreaterThan(2)
-    // The last entry's label stays while that rises, so it does not count.
-    const measureReading = (n: number): number =>
-      stepMs * labels.filter((text) => text.endsWith(` of ${n}`) && !text.includes(`${n} of`)).length
-    expect(measureReading(15)).toBeGreaterThan(2 * measureReading(2))
-    expect(measureReading(2)).toBeGreaterThan(0)
-    expect(textsOf(frames.at(-1)!, /^wal:flag:text/)).toEqual(['Snapshot at 18'])
+test('the snapshot is counted down to, and shortens the bracket step by step as the db takes over', async () => {
+  const films = await film('snapshot', SIZES, 100)
+  for (const frames of films) {
+    const counts = frames.map((marks) => Number(/\d+/.exec(textsOf(marks, /^wal:replay$/).join())))
+    expect(new Set(counts.slice(counts.lastIndexOf(13), counts.lastIndexOf(0))).size).toBeGreaterThan(2)
+    expect(counts.at(-1)).toBe(1)
+    expect(textsOf(frames.at(-1)!, /^wal:(flag:text|note:name)/)).toEqual([
+      'Snapshot at 13',
+      '2-d.snap: term 2, entry 13 (hex d)',
+    ])
     const items = listDrawnItems(frames.at(-1)!)
-    expect(items.flatMap(({ kind, entry }) => (kind === 'entry' ? entry?.index : []))).toEqual([19, 20])
     const flag = items.find(({ kind }) => kind === 'snapshot')!.box
     expect(items.filter(({ kind, box }) => kind === 'wal-record' && overlaps(box, flag))).toEqual([])
   }
+  const [desktop = []] = films
+  expect([...new Set(desktop.flatMap((marks) => textsOf(marks, /^wal:countdown:state$/)))]).toEqual([
+    '1 more write causes a snapshot',
+    'taking a snapshot',
+    '13 more writes cause a snapshot',
+    '12 more writes cause a snapshot',
+  ])
+  expect(textsOf(desktop.at(-1)!, /^wal:(db-row|covered)/)).toEqual(
+    expect.arrayContaining(['city=lima', 'the db has the results of these entries']),
+  )
 })
 
-test('the purge’s demo opens and ends on the files alone, and those that it has marked reach the bin', async () => {
+test('in the purge’s demo, the files that it has marked reach the bin, and the others stay in their places', async () => {
   const findBin = (marks: readonly Mark[]) => marks.find(({ id }) => id === 'wal:bin')
   const namesOf = (marks: readonly Mark[]) => [
     ...new Set(marks.map(({ id }) => unpaddedFileName(id.split(':')[1]!))),
   ]
-  for (const frames of await film('purge', SIZES, 80)) {
-    expect([frames[0]!, frames.at(-1)!].map(findBin)).toEqual([undefined, undefined])
+  const listFiles = (marks: readonly Mark[]) => marks.filter(({ item }) => item?.kind === 'wal-segment')
+  for (const [i, frames] of (await film('purge', SIZES, 80)).entries()) {
     const before = frames.find((marks) => textsOf(marks, /^wal:timer:state/).includes('purging 2 files'))!
     const binned = frames.flatMap((marks) => {
       const bin = findBin(marks)
@@ -78,9 +83,13 @@ test('the purge’s demo opens and ends on the files alone, and those that it ha
         (mark) => bin && mark.id.includes('.wal:name') && mark.scale < 1 && distance(mark, bin) < 40,
       )
     })
-    expect(namesOf(binned)).toEqual(['0-0.wal', '1-a.wal'])
+    const last = frames.at(-1)!
+    expect(namesOf(binned)).toEqual(['0-0.wal', '1-c.wal'])
     expect(namesOf(before.filter(({ id }) => id.endsWith(':purgeable')))).toEqual(namesOf(binned))
-    expect(namesOf(frames.at(-1)!.filter(({ item }) => item?.kind === 'wal-segment'))).toEqual(['2-e.wal'])
+    expect(namesOf(listFiles(last))).toEqual(['2-10.wal', '3-14.wal'])
+    expect(textsOf(last, /^wal:purged/).join(' ')).toMatch(/^2 (files )?deleted$/)
+    if (SIZES[i] === STAGES.desktop)
+      expect(listFiles(before)).toEqual(expect.arrayContaining(listFiles(last)))
   }
 })
 

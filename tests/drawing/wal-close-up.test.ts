@@ -40,7 +40,7 @@ function drawWal(run: SeekableRun, member: SimMember, size: StageSize): readonly
   const { sim, history } = run
   const storage = [{ pos: sim.pos, causes: [], view: buildStorageView(sim, member, history) }]
   const world = { ...buildWorldFromSim(sim, run.analysisAt(sim.pos)), clients: [] }
-  return drawCloseUp({ ...BACKDROP, world, storage }, 'wal', { size, isResting: true })
+  return drawCloseUp({ ...BACKDROP, at: sim.pos.at, world, storage }, 'wal', { size, isResting: true })
 }
 
 /** A filled cell has no outline. */
@@ -229,7 +229,7 @@ test.each([30, 60])('after %i writes to small files, the next purge deletes as m
   const [before, after] = [drawWalAfter(...lines, 'at 29s'), drawWalAfter(...lines, 'at 31s')]
   const deleted = countFiles(before) - countFiles(after)
   expect(deleted).toBeGreaterThan(1)
-  expect(listDrawnItems(before).map(({ text }) => text)).toContain(`the next purge deletes ${deleted} files`)
+  expect(listDrawnItems(before).map(({ text }) => text)).toContain(`in 1 s, a purge deletes ${deleted} files`)
 })
 
 test('the setup ends before a second election', () => {

@@ -29,12 +29,14 @@ export function drawCloseUp(
     size,
     lang = 'en',
     isResting = false,
+    isFreePlay = false,
     emphasis = NO_EMPHASIS,
     ...inside
   }: {
     size: StageSize
     lang?: Lang
     isResting?: boolean
+    isFreePlay?: boolean
     emphasis?: Emphasis
   } & Partial<InsideOptions>,
 ): readonly Mark[] {
@@ -46,6 +48,7 @@ export function drawCloseUp(
       reserved: TABS,
       electionMicros: 1_000_000,
       isStill: isResting,
+      isFreePlay,
       emphasis,
       inside: { member, kind: focus, entry: null, key: null, line: null, ...inside },
     },

@@ -49,7 +49,9 @@ export function createTestMemberView(name: string, overrides: Partial<MemberView
       durableBytes: 1,
       segmentFill: 0.5,
       segments: ['0000000000000000-0000000000000000.wal'],
+      db: { revision: 6 },
     },
+    files: { wal: ['0000000000000000-0000000000000000.wal'], olderWal: 0, snap: [], olderSnap: 0 },
     tickMicros: 100_000,
     ...overrides,
   }

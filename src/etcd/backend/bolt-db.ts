@@ -112,6 +112,14 @@ export class BoltDb {
     return (root === null ? rows : itemsUnder(root)).map(({ key }) => key)
   }
 
+  /** Returns a bucket's greatest key, or null if it is empty. */
+  lastKey(name: BoltKeyString): BoltKeyString | null {
+    const { root, rows } = this.bucket(name) ?? NO_BUCKET
+    let page = root
+    while (page?.leaf === false) page = page.items.at(-1)?.value as BoltTreePage
+    return (page?.items ?? rows).at(-1)?.key ?? null
+  }
+
   /** Returns the number of leaf pages in a bucket's tree. An inline bucket counts as one. */
   countLeaves(name: BoltKeyString): number {
     const count = ({ leaf, items }: BoltTreePage): number => {

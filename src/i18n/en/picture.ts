@@ -350,7 +350,23 @@ export const picture = {
   firstEntry: (p: { index: number; hex: string }) => `from entry ${p.index} (hex ${p.hex})`,
   olderFiles: (p: { n: number }) => `older ${pluralize(p.n, 'file', 'files')}`,
   purge: 'purge',
-  nextPurge: (p: { n: number }) => `the next purge deletes ${p.n} ${pluralize(p.n, 'file', 'files')}`,
+  nextPurge: (p: { n: number; seconds: number }) =>
+    `in ${p.seconds} s, a purge deletes ${p.n} ${pluralize(p.n, 'file', 'files')}`,
+  nextPurgeBrief: (p: { seconds: number }) => `next purge in ${p.seconds} s`,
+  purgedFiles: (p: { n: number }) => `${p.n} ${pluralize(p.n, 'file', 'files')} deleted`,
+  filePurgeable: 'the next purge deletes it',
+  fileReleased: 'not needed',
+  fileNeeded: 'a restart needs it',
+  noFiles: 'none',
+  dbRevision: (p: { revision: number }) => `revision ${p.revision}`,
+  snapshotName: (p: { name: string; term: number; index: number; hex: string }) =>
+    `${p.name || 'snapshot'}: term ${p.term}, entry ${p.index} (hex ${p.hex})`,
+  untilSnapshot: (p: { n: number }) =>
+    `${formatInteger(p.n)} more ${pluralize(p.n, 'write causes', 'writes cause')} a snapshot`,
+  takingSnapshot: 'taking a snapshot',
+  snapshotRule: 'It lets a restart skip what the db already has.',
+  coveredByDb: 'the db has the results of these entries',
+  coveredByDbBrief: 'in the db',
   purging: (p: { n: number }) => `purging ${p.n} ${pluralize(p.n, 'file', 'files')}`,
   purgesNothing: 'nothing to purge',
   purgeRule: (p: { seconds: number; keep: number }) =>

@@ -11,6 +11,24 @@ const logEnd = ({ index, term }: { index: number; term: number }): string =>
 const ballot = ({ m }: ReactionParams): string => (m.type.startsWith('MsgPre') ? '预投票' : '投票')
 
 export const selectionCard: Catalog<'selectionCard'> = {
+  file: {
+    titles: { wal: '段', snap: '快照文件', 'snap-db': '收到的 db', db: 'db 文件' },
+    purposes: {
+      wal: '它按写入顺序保存日志条目和投票。写满之后，etcd 会新建下一段。',
+      snap: '它只是一枚书签：键都在 db 里，重启只重放它之后的条目。每应用足够多的写入，etcd 就生成一个快照（--snapshot-count）。',
+      'snap-db': '随快照发来的领导者的 db，即将替换这个成员自己的 db。',
+      db: '它保存所有键，以及尚未压缩的修订号。它的名字不会变。',
+    },
+    broken: 'etcd 发现这个文件已损坏，把它留在一旁，不再读取。',
+    missing: '此刻它不在磁盘上。',
+    on: (p) => `在 ${p.name} 上`,
+    hex: (p) => `十六进制 ${p.hex}`,
+    sequence: (p) => `序号 ${p.seq}`,
+    firstEntry: (p) => `从条目 ${p.index} 开始`,
+    logStart: '从日志开头开始',
+    term: (p) => `任期 ${p.term}`,
+    lastEntry: (p) => `覆盖到条目 ${p.index}`,
+  },
   reactions: {
     fatal: (p) => `${p.to} 处理时遇到致命错误，进程退出。`,
     'sender-removed': (p) => `${p.to} 丢弃了它：发出它的成员已被移除。`,

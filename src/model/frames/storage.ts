@@ -76,6 +76,8 @@ export interface MemoryView {
   readonly durable: number
   readonly applied: number
   readonly revision: number
+  /** The index of the entry after which the member takes its next snapshot. */
+  readonly snapshotDue: number
   /** The time of the next purge, if one is scheduled. */
   readonly purgeAt: SimMicros | null
   /** The number of keys in the key index, including deleted ones that are not compacted yet. */

@@ -1,3 +1,4 @@
+import type { DataFilesView } from './data-files.ts'
 import type { TermAndIndex, ProgressState, RaftRole } from '../raft-state.ts'
 import type { ClientRequest } from '../input/client-request.ts'
 import type { Name } from '../name.ts'
@@ -84,6 +85,7 @@ export interface MemberView {
   /** For a leader, its replication progress for every other member, in member order. */
   readonly progress: readonly PeerProgressView[] | null
   readonly disk: DiskView
+  readonly files: DataFilesView
   /** The tick interval of the member's clock. A leader sends a heartbeat on every tick. */
   readonly tickMicros: SimMicros
 }
@@ -169,6 +171,8 @@ export interface DiskView {
   readonly segmentFill: number
   /** The file names of the newest WAL segments, at most `MAX_LISTED_SEGMENTS`. The last is the open one. */
   readonly segments: readonly string[]
+  /** The db file, or null if there is none. Its `revision` is null if it is damaged, or no process has written it yet. */
+  readonly db: { readonly revision: number | null } | null
 }
 
 export interface NetworkLinksView {

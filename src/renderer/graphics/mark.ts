@@ -92,6 +92,7 @@ export interface MarkItem {
     | 'callout'
     | 'annotation'
     | 'partition'
+    | 'file'
     | 'wal-segment'
     | 'wal-record'
     | 'wal-other-record'
@@ -129,6 +130,8 @@ export interface MarkItem {
   readonly state?: 'buffered' | 'durable' | 'committed' | 'applied'
   /** The indexes that a fold or a snapshot stands for, both inclusive. */
   readonly range?: { readonly first: number; readonly last: number }
+  /** The path of the file that the thing is, in its member's data directory. */
+  readonly path?: string
   /** In the WAL close-up, where a record is. */
   readonly record?: WalRecordPlace | undefined
   /** The revision and sub-revision of a dot or a row. */

@@ -250,7 +250,7 @@ const EFFECTS: { readonly [K in TraceEventKind]?: Effect<TraceEventOf<K>> } = {
 /** Returns whether the picture depends on an event. Besides those with an effect, it looks up acks, votes and inputs. */
 export function affectsPicture(event: TraceEvent): boolean {
   if (event.kind === 'sent') return event.type === 'MsgAppResp'
-  return event.kind in EFFECTS || ['input', 'tally', 'snapshot-saved'].includes(event.kind)
+  return event.kind in EFFECTS || ['input', 'tally', 'snapshot-saved', 'purged'].includes(event.kind)
 }
 
 /** Applies the effects of all recent events at the playhead. */

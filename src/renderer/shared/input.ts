@@ -96,6 +96,8 @@ export interface InsideOptions extends OpenedMember {
   readonly line: RevisionLine | null
   /** Whether the user may act on the run, and so drag a close-up's lines. */
   readonly canAct?: boolean
+  /** The selected file, which may be another member's. */
+  readonly file?: { readonly member: Name; readonly path: string } | undefined
   /** The selected record of the WAL close-up. */
   readonly record?: WalRecordPlace | undefined
   /** The terminal of a recorded story, and the bytes that its step shows instead. */

@@ -17,6 +17,8 @@ export interface StageStyle {
   readonly skipsTransitions: boolean
   /** Whether the Logs view has only the entries that clients asked for, and no indexes. */
   readonly listsWritesOnly: boolean
+  /** Whether the WAL view lists every member's files, and says when the next snapshot is due. */
+  readonly listsDisks: boolean
   readonly members: MemberStyle
   readonly bands: BandStyle
   readonly requests: RequestStyle
@@ -154,6 +156,7 @@ function computeStyle(options: StageOptions): StageStyle {
     colorsTerms: layers.has('term') || logs?.notation === true,
     skipsTransitions: isStill,
     listsWritesOnly,
+    listsDisks: isPlayground,
     members: {
       content: hasVariables ? 'variables' : isAboutTimers ? 'timer' : 'entries',
       briefRow: mode === 'outline' ? 'last-entry' : 'write',

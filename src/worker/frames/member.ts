@@ -25,6 +25,7 @@ import type { KvStore } from '../../etcd/mvcc/kv-store.ts'
 import { maskStoredValue } from '../../model/stored-objects.ts'
 import { MAX_FRAME_TEXT } from '../../model/events/abridge.ts'
 import { isBackgroundKey } from '../../model/application.ts'
+import { buildDataFilesView, describeDbFile } from './data-files.ts'
 
 /** Builds the page's view of a member. A member that is down shows the state on its disk. */
 export function buildMemberView(sim: Simulation, member: SimMember): MemberView {
@@ -79,6 +80,7 @@ function projectRunning(sim: Simulation, member: SimMember): MemberView {
     transferee: nameOf(sim, status.leadTransferee),
     progress: status.role === 'leader' ? progressOf(sim, status) : null,
     disk: diskOf(sim, member),
+    files: buildDataFilesView(member.disk),
     tickMicros: member.tickMicros,
   }
 }
@@ -124,6 +126,7 @@ function projectDown(sim: Simulation, member: SimMember): MemberView {
     transferee: null,
     progress: null,
     disk: diskOf(sim, member),
+    files: buildDataFilesView(member.disk),
     tickMicros: member.tickMicros,
   }
 }
@@ -201,6 +204,7 @@ function diskOf(sim: Simulation, member: SimMember): DiskView {
     durableBytes,
     segmentFill,
     segments,
+    db: describeDbFile(member.disk),
     ...(member.disk.full && { isFull: true }),
     ...(member.disk.ignoresFsync && { fsyncLies: true }),
     ...(member.tearNextSync && { tearsNextWrite: true }),

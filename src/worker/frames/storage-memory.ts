@@ -55,6 +55,7 @@ export function buildMemoryView(
     durable: findDurableEnd(server),
     applied: server.applied,
     revision: kv.rev,
+    snapshotDue: server.snapshots.last + server.options.config.snapshotCount + 1,
     purgeAt: sim.timerDueAt(name, 'purge') ?? null,
     keys: kv.keys,
     read,

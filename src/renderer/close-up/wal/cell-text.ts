@@ -52,13 +52,16 @@ export function describeInWords(title: string, label: string): WalCellText {
 /** The pixels between two lines of a cell, at most and at least. */
 const LINE_GAP = { most: 9, least: 2 }
 
+/** From this size in pixels, a cell has a write's key and value on two lines, as large as the title. */
+const LARGE_CELL = { width: 84, height: 78 }
+
 /** Draws as much of a cell's text as fits, around the origin. A faint cell's contents are not bold. */
 export function walCellTextMarks(
   id: string,
   { width, height }: Pick<Box, 'width' | 'height'>,
   { title, label, lines, brief, isData }: WalCellText,
   font: PanelFontSizes,
-  isFaint = false,
+  { isFaint = false, isLarge = false } = {},
 ): readonly Mark[] {
   const room = width - 2 * TEXT_MARGIN
   const fits = (text: string, size: number, mono: boolean): boolean =>
@@ -72,6 +75,9 @@ export function walCellTextMarks(
   const sizes = (isData ? [font.body, font.small] : [font.small]).filter((size) => countLines(size) > 0)
   // A second line comes before smaller text, so that neighbors look alike.
   const forms = [
+    ...(isLarge && isData && width >= LARGE_CELL.width && height >= LARGE_CELL.height
+      ? [{ size: font.title, texts: lines }]
+      : []),
     ...sizes.flatMap((size) =>
       [[label], lines].filter((texts) => texts.length <= countLines(size)).map((texts) => ({ size, texts })),
     ),

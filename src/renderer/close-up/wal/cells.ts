@@ -87,7 +87,7 @@ export function memoryCellMarks(cell: LivePiece<'logCell'>, picture: WalPicture)
       isSelected: isRising || isEmphasized(record, picture),
       item: exit === undefined ? { ...item, member: view.member } : undefined,
     }),
-    ...walCellTextMarks(id, size, text, geometry.font, faded > 0.5),
+    ...walCellTextMarks(id, size, text, geometry.font, { isLarge: geometry.isLarge, isFaint: faded > 0.5 }),
   ]
   if (enter?.phase === 'write' && record.type === 'entry' && exit === undefined)
     return placeCell(draw(box), box, clamp(pose.opacity) * clamp(enter.progress / WRITE_TRAVEL.from))
@@ -195,7 +195,10 @@ function recordMarks(cell: Cell, size: Box, picture: WalPicture): readonly Mark[
   }
   if (text.isData && item !== undefined)
     marks.push(shapeMark(`${id}:contents`, '', { item: { kind: 'label', text: text.label, box } }))
-  return [...marks, ...walCellTextMarks(id, box, text, geometry.font, faded > 0.5)]
+  return [
+    ...marks,
+    ...walCellTextMarks(id, box, text, geometry.font, { isLarge: geometry.isLarge, isFaint: faded > 0.5 }),
+  ]
 }
 
 /** Returns whether a record is the selected entry, or a write that the caption quotes. */

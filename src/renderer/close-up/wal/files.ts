@@ -2,7 +2,7 @@
 import { easeBounceOut, easeCubicInOut, easeSinInOut, scaleLinear } from 'd3'
 
 import { presenceOf } from '../../storage/choreography.ts'
-import { FILE_NAME_PADDING, unpaddedFileName } from '../../../i18n/text-part.ts'
+import { unpaddedFileName } from '../../../i18n/text-part.ts'
 import { MIN_OPACITY } from '../../graphics/animation.ts'
 import { boxCenter, boxPath, circlePath, clamp, lerp, lerpPoint } from '../../graphics/geometry.ts'
 import { fadeMarks, shapeMark, textMark, transformMarks, type Mark } from '../../graphics/mark.ts'
@@ -12,8 +12,9 @@ import { TEXT_MARGIN } from '../../layout/close-up-layout.ts'
 import { factLabel, fallMarks } from '../../storage/piece-marks.ts'
 import { describeInWords, walCellTextMarks } from './cell-text.ts'
 import { fileCellMarks } from './cells.ts'
+import { locateDial } from './dial.ts'
+import { fileNameMarks, selectedFileMarks } from './file-name.ts'
 import { type LivePiece, type WalPicture } from './picture.ts'
-import { locateBin } from './purge.ts'
 
 type File = LivePiece<'file'>
 
@@ -27,15 +28,19 @@ const [SLIDE_PX, BINNED_WIDTH] = [80, 24]
 export const NAME = { indent: 2, rise: 7, gap: 8 }
 /** The room that a whole name leaves for its file's state, in multiples of the font size. */
 const STATE_EMS = 8
-/** Splits a name so that every second run is zeros. */
-const ZEROS = new RegExp(`(${FILE_NAME_PADDING.source})`)
 
-/** Returns a file's name: whole if that fits beside its state, and otherwise without the leading zeros. */
+/** Returns a file's name: whole if the file is open and that fits beside its state, and otherwise without the leading zeros. */
 function chooseName({ segment, uncounted, pose }: File, { geometry, all }: WalPicture): string {
   const { name } = segment
   const room = pose.width - STATE_EMS * geometry.font.small
   // The db's marker needs the line of the names.
-  if (uncounted === 0 && name.length * geometry.nameCharWidth <= room && !hasDbMarker({ all })) return name
+  if (
+    pose.open > 0.5 &&
+    uncounted === 0 &&
+    name.length * geometry.nameCharWidth <= room &&
+    !hasDbMarker({ all })
+  )
+    return name
   return `${uncounted > 0 ? `+${uncounted} ` : ''}${unpaddedFileName(name)}`
 }
 
@@ -72,7 +77,7 @@ export function fileMarks(file: File, picture: WalPicture): readonly Mark[] {
   if (purge === undefined || exit.phase === 'crash') return fallMarks(centered, center, exit.progress, 1, 7)
   const flown = easeSinInOut(exit.progress)
   return transformMarks(centered, {
-    ...lerpPoint(center, locateBin(purge.pose), flown),
+    ...lerpPoint(center, locateDial(purge.pose), flown),
     scale: lerp(1, BINNED_WIDTH / pose.width, flown),
     opacity: clamp(12 * (1 - exit.progress)),
   })
@@ -94,11 +99,13 @@ export function earlierFilesMarks(
   return fadeMarks(marks, 2 * presenceOf(piece) - 1)
 }
 
-function outlineMarks({ id, segment, pose, exit }: File, { view, geometry }: WalPicture): readonly Mark[] {
+function outlineMarks({ id, segment, pose, exit }: File, picture: WalPicture): readonly Mark[] {
+  const { view, geometry } = picture
   const { x, y, width, height } = pose
   const outline = boxPath(pose, RADIUS.card)
   const box = { x, y: y - geometry.nameHeight, width, height: height + geometry.nameHeight }
-  const item = { kind: 'wal-segment', member: view.member, text: segment.name, box } as const
+  const file = { member: view.member, path: `member/wal/${segment.name}` }
+  const item = { kind: 'wal-segment', ...file, text: segment.name, box } as const
   // Until its first fsync, a crash takes the file away.
   const dash = segment.syncedBytes === 0 ? DASH.long : []
   return [
@@ -108,6 +115,7 @@ function outlineMarks({ id, segment, pose, exit }: File, { view, geometry }: Wal
       pose.open,
     ),
     ...purgeableMarks(id, pose),
+    ...selectedFileMarks(id, file, pose, picture, RADIUS.card),
   ]
 }
 
@@ -120,24 +128,12 @@ function purgeableMarks(id: string, pose: LivePiece<'earlier'>['pose']): readonl
 /** Draws a file's name above it, with pale leading zeros. */
 function nameMarks(file: File, picture: WalPicture): readonly Mark[] {
   const { id, pose } = file
-  const { font, nameCharWidth } = picture.geometry
-  const runs = chooseName(file, picture).split(ZEROS)
-  return runs.flatMap((text, i) => {
-    const isZeros = i % 2 === 1
-    if (text === '') return []
-    return textMark(`${id}:name:run:${i}`, text, {
-      x: pose.x + NAME.indent + nameCharWidth * runs.slice(0, i).join('').length,
-      y: pose.y - NAME.rise,
-      size: font.small,
-      mono: true,
-      anchor: 'start',
-      weight: isZeros ? WEIGHT.regular : WEIGHT.bold,
-      fill: isZeros ? 'i4' : pose.released > 0.5 ? 'i3' : 'i1',
-    })
-  })
+  const start = { x: pose.x + NAME.indent, y: pose.y - NAME.rise }
+  const colors = { digits: pose.released > 0.5 ? 'i3' : 'i1', zeros: 'i4' } as const
+  return fileNameMarks(`${id}:name`, chooseName(file, picture), start, colors, picture)
 }
 
-/** Says whether a file is open or closed, at the end of its name's line. */
+/** Says whether a file is open or closed, and whether a restart needs it, at the end of its name's line. */
 function stateMarks(file: File, picture: WalPicture): readonly Mark[] {
   const { id, pose } = file
   const { context, view, geometry } = picture
@@ -151,9 +147,18 @@ function stateMarks(file: File, picture: WalPicture): readonly Mark[] {
       y: y - 0.4 * size,
       scale: size / 26,
     })
-    const label = factLabel(`${id}:state`, [t('closed')], room - size, { ...style, x: x - 1.1 * size })
+    const isNeeded = picture.all('purge').length > 0 && pose.released <= 0.5
+    const fate = pose.released > 0.5 ? [t('fileReleased')] : isNeeded ? [t('fileNeeded')] : []
+    const label = factLabel(`${id}:state`, [...fate, t('closed')], room - size, {
+      ...style,
+      x: x - 1.1 * size,
+    })
+    const doom = { ...style, weight: WEIGHT.bold, fill: 'bad', opacity: 2 * pose.purgeable - 1 } as const
+    if (pose.purgeable > 0.5) return factLabel(`${id}:state`, [t('filePurgeable')], room, doom)
     // The lock must not seem to protect a file that is about to be purged.
-    return room < 0.5 * size ? [] : fadeMarks([...label, ...lock], (1 - 2 * pose.open) * (1 - pose.purgeable))
+    return room < 0.5 * size
+      ? []
+      : fadeMarks([...label, ...lock], (1 - 2 * pose.open) * (1 - 2 * pose.purgeable))
   }
   const isSyncing = picture.cells.some((cell) => cell.file === file && cell.pose.hatch > 0.5)
   const texts = view.ignoresFsync
@@ -227,7 +232,7 @@ function lockMarks({ id, segment, pose }: File, { transitions }: WalPicture): re
     ...transformMarks(lock, {
       ...center,
       y: center.y - 0.4 * pose.height * (1 - easeBounceOut(dropped)),
-      scale: pose.height / 75,
+      scale: Math.min(2, pose.height / 75),
       opacity: clamp(5 * dropped),
     }),
   ]

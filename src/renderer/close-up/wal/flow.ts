@@ -27,8 +27,9 @@ export interface FlowedCell {
 }
 
 export interface FlowedFile {
-  /** Null for the placeholder of the files that are not drawn. */
+  /** Null for a placeholder: of the files that are not drawn or, with `purged`, of that many deleted ones. */
   readonly segment: WalSegmentView | null
+  readonly purged?: number
   readonly cells: readonly FlowedCell[]
   /** Its distance from the left edge and its width, in pixels. */
   readonly x: number
@@ -45,13 +46,14 @@ const [HEADER_BYTES, WRITE_BYTES] = [96, 88]
 
 /**
  * Returns the files that fit into `rows` rows, oldest first. The newest is always among them. The entry with index `spared`
- * keeps its cell if there is any room.
+ * keeps its cell if there is any room. With `keepsGap`, purged files leave their place empty, so that the others stay in theirs.
  */
 export function flowFiles(
   wal: WalView,
   measures: FlowMeasures,
   rows: number,
   spared: number | null,
+  keepsGap: boolean,
 ): readonly FlowedFile[] {
   const { width: rowWidth, cellWidth, cellGap, padding, foldWidth, nameCharWidth } = measures
   const snapshot = wal.snapshot?.index ?? 0
@@ -76,11 +78,16 @@ export function flowFiles(
       limit > MIN_OPEN_CELLS ? Math.min(rowWidth, measureFile(Math.min(capacity, MIN_OPEN_CELLS))) : 0
     return { segment, cells, width: Math.max(filled + free, room, least) }
   }
+  const purged = keepsGap && wal.olderSegments === 0 ? (wal.segments[0]?.seq ?? 0) : 0
+  const gapWidth =
+    rows > 1 ? purged * (measureFile(capacity) + measures.fileGap) - measures.fileGap : foldWidth
+  const gap = { segment: null, purged, cells: [], width: Math.min(rowWidth, gapWidth) }
   for (const candidate of listCandidates(wal, measures, sizeFile)) {
-    const flowed = wrap(candidate, measures)
+    const hasGap = purged > 0 && candidate[0]?.segment === wal.segments[0]
+    const flowed = wrap(hasGap ? [gap, ...candidate] : candidate, measures)
     if (flowed.every(({ row, width }) => row < rows && width <= rowWidth))
       // The open file takes what is left of its row, so that it need not grow with each write.
-      return flowed.map((file) =>
+      return unfoldUpperRows(flowed, measures, sizeFile).map((file) =>
         file.segment?.state === 'open'
           ? { ...file, width: Math.max(file.width, Math.min(rowWidth - file.x, measureFile(capacity))) }
           : file,
@@ -91,6 +98,23 @@ export function flowFiles(
     const { cells } = sizeFile(segment, Math.floor(rowWidth / (cellWidth + cellGap)), null)
     return { segment, cells: squeezeCells(cells, rowWidth - 2 * padding), x: 0, width: rowWidth, row: 0 }
   })
+}
+
+/** Gives the room that is left in the rows above the open file back to their files, the newest first. No file changes its row. */
+function unfoldUpperRows(
+  files: readonly FlowedFile[],
+  measures: FlowMeasures,
+  sizeFile: (segment: WalSegmentView, limit: number) => SizedFile,
+): readonly FlowedFile[] {
+  const most = Math.floor(measures.width / measures.foldWidth)
+  return files.reduceRight((flowed, { segment, cells, row }, i) => {
+    if (segment === null || row === files.at(-1)?.row) return flowed
+    for (let limit = most; limit > cells.length; limit--) {
+      const wider = wrap((flowed as readonly SizedFile[]).with(i, sizeFile(segment, limit)), measures)
+      if (wider.every((file, k) => file.row === files[k]?.row && file.width <= measures.width)) return wider
+    }
+    return flowed
+  }, files)
 }
 
 /** Yields ways to size the files, from the most detailed to the least. `sizeFile` folds a file into `limit` cells. */

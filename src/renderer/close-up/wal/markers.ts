@@ -1,6 +1,7 @@
 /** Draws three positions in the log: the snapshot, the entries that a restart replays, and how far the db is. */
 import { easeBackOut, groups, sort, sum } from 'd3'
 
+import { unpaddedFileName } from '../../../i18n/text-part.ts'
 import { MIN_OPACITY } from '../../graphics/animation.ts'
 import { boxAround, boxCenter, boxPath, clamp, ORIGIN, type Box } from '../../graphics/geometry.ts'
 import { fadeMarks, shapeMark, textMark, transformMarks, type Mark } from '../../graphics/mark.ts'
@@ -11,8 +12,10 @@ import { CYLINDER } from '../../shared/glyphs.ts'
 import { presenceOf, findPhase } from '../../storage/choreography.ts'
 import { factLabel } from '../../storage/piece-marks.ts'
 import { findReading } from './cells.ts'
+import { fileNameMarks, selectedFileMarks } from './file-name.ts'
 import { measureNameEnd, NAME } from './files.ts'
 import { shareUpTo, type Cell, type LivePiece, type WalPicture } from './picture.ts'
+import { countUntilSnapshot } from './snapshot.ts'
 
 /** The pixels from a row of files down to the bracket, and between the labels below that. */
 const [BRACKET_DROP, LABEL_GAP] = [9, 10]
@@ -45,11 +48,13 @@ function measureLabelLine(
 /** Draws the snapshot's flag, and after it the bracket of the entries that a restart replays. */
 export function replayMarks(picture: WalPicture): readonly Mark[] {
   const flag = measureFlag(picture)
-  const spans = measureBracket(picture)
+  const spans = measureBracket(picture, picture.indexOf('snapshot'), picture.indexOf('durable'))
+  const isReadable = picture.view.wal.replayEnd !== null
+  const label = isReadable ? bracketLabelMarks(spans, flag?.box, picture) : []
   return [
-    ...(picture.view.wal.replayEnd === null
-      ? []
-      : [...spans.flatMap(spanMarks), ...bracketLabelMarks(spans, flag?.box, picture)]),
+    ...(flag !== null && picture.all('dbFile').length > 0 ? coveredMarks(flag.box, label, picture) : []),
+    ...(isReadable ? spans.flatMap((span) => spanMarks(span, 'bracket')) : []),
+    ...label,
     ...(flag === null ? [] : flagMarks(flag, picture)),
   ]
 }
@@ -61,28 +66,79 @@ function measureFlag(picture: WalPicture) {
   const { snapshot } = (sweep?.progress === 0 ? sweep.transition.before : picture.view).wal
   if (place === null || snapshot === null) return null
   const line = measureLabelLine(place.file, picture)
-  const { index } = snapshot
-  const text = line.width > MIN_INDEXED_LINE ? context.t('snapshotBrief', { index }) : context.t('snapshot')
-  const width = estimateTextWidth(text, geometry.font.small, WEIGHT.bold) + 3 * TEXT_MARGIN
-  return { ...place, index, text, box: { ...line, x: Math.max(line.x, place.x + 1.5 - width), width } }
-}
-
-/** Draws a line after the snapshot's last entry. For a new snapshot, the line sweeps there, and then gets its label. */
-function flagMarks(
-  { file, x, index, text, box }: NonNullable<ReturnType<typeof measureFlag>>,
-  picture: WalPicture,
-): readonly Mark[] {
-  const { font, gaugeHeight, padding } = picture.geometry
-  const size = font.small
+  const { index, name } = snapshot
+  const measureName = (text: string): number => text.length * geometry.nameCharWidth + 3 * TEXT_MARGIN
+  const hasNote = picture.all('note').some(({ pose }) => pose.y - line.y < 2 * line.height)
+  // The name needs the line that decodes it. A story's flag has the words of its captions.
+  const isNamed = hasNote && geometry.namesSnapshot
+  const brief = line.width > MIN_INDEXED_LINE ? context.t('snapshotBrief', { index }) : context.t('snapshot')
+  const text = !isNamed ? brief : measureName(name) <= place.x - line.x ? name : unpaddedFileName(name)
+  const width = isNamed
+    ? measureName(text)
+    : estimateTextWidth(text, geometry.font.small, WEIGHT.bold) + 3 * TEXT_MARGIN
   const raised = Math.max(
     findPhase(picture, 'flag')?.progress ?? 1,
     1 - (findPhase(picture, 'db')?.progress ?? 1),
   )
+  const box = { ...line, x: Math.max(line.x, place.x + 1.5 - width), width }
+  return { ...place, snapshot, text, hasNote, isNamed, raised, box }
+}
+
+/** Decodes the snapshot's name below its flag, and says on the roomier side of that when the next one is due. */
+export function noteMarks({ pose }: LivePiece<'note'>, picture: WalPicture): readonly Mark[] {
+  const { context, geometry, view } = picture
+  const { t } = context
+  const size = geometry.font.small
+  const style = { y: pose.y + size - 1, size, fill: 'i2' } as const
+  const flag = picture.all('bracket').length > 0 ? measureFlag(picture) : null
+  const noted = flag?.hasNote === true ? flag : null
+  const text =
+    noted === null
+      ? ''
+      : t('snapshotName', {
+          ...noted.snapshot,
+          name: noted.isNamed ? '' : unpaddedFileName(noted.snapshot.name),
+          hex: noted.snapshot.index.toString(16),
+        })
+  const width = estimateTextWidth(text, size)
+  const start = noted === null ? pose.x : Math.max(pose.x, noted.box.x + noted.box.width - width)
+  const [before, after] = [start - pose.x, pose.x + pose.width - start - width]
+  const n = geometry.namesSnapshot ? countUntilSnapshot(view) : null
+  const side = after >= before ? ({ x: pose.x + pose.width, anchor: 'end' } as const) : { x: pose.x }
+  return [
+    ...(noted === null
+      ? []
+      : factLabel('wal:note:name', [text], pose.width, {
+          ...style,
+          x: start,
+          opacity: 2 * noted.raised - 1,
+        })),
+    ...(n === null
+      ? []
+      : factLabel('wal:due', [t('untilSnapshot', { n })], Math.max(before, after) - 2 * LABEL_GAP, {
+          ...style,
+          ...side,
+        })),
+  ]
+}
+
+/** Draws a line after the snapshot's last entry. For a new snapshot, the line sweeps there, and then gets its label. */
+function flagMarks(
+  { file, x, snapshot, text, isNamed, raised, box }: NonNullable<ReturnType<typeof measureFlag>>,
+  picture: WalPicture,
+): readonly Mark[] {
+  const { font, gaugeHeight, padding } = picture.geometry
+  const size = font.small
   const label = boxAround(ORIGIN, box.width, box.height)
-  const item = { kind: 'snapshot', member: picture.view.member, text: String(index), box: label } as const
+  const named = { member: picture.view.member, path: `member/snap/${snapshot.name}` }
+  const item = { kind: 'snapshot', ...named, text: String(snapshot.index), box: label } as const
+  const start = { x: label.x + 1.5 * TEXT_MARGIN, y: BASELINE_EMS * size }
   const flag = [
     shapeMark('wal:flag', boxPath(label, RADIUS.medium), { fill: 'i1', item }),
-    textMark('wal:flag:text', text, { y: BASELINE_EMS * size, size, weight: WEIGHT.bold, fill: 'bg0' }),
+    ...(isNamed
+      ? fileNameMarks('wal:flag:text', text, start, { digits: 'bg0', zeros: 'l3' }, picture)
+      : [textMark('wal:flag:text', text, { y: start.y, size, weight: WEIGHT.bold, fill: 'bg0' })]),
+    ...selectedFileMarks('wal:flag', named, label, picture),
   ]
   // The line passes behind the open file's gauge.
   const { y, height, open } = file.pose
@@ -100,10 +156,9 @@ function flagMarks(
 /** The part of the bracket below one file. `begins` and `ends` say whether it has either end of the whole. */
 type BracketSpan = ReturnType<typeof measureBracket>[number]
 
-function measureBracket(picture: WalPicture) {
-  const { geometry, entries, indexOf } = picture
+function measureBracket(picture: WalPicture, from: number, to: number) {
+  const { geometry, entries } = picture
   const { box, fileGap, cellGap } = geometry
-  const [from, to] = [indexOf('snapshot'), indexOf('durable')]
   const inside = entries.filter((cell) => shareUpTo(cell, to) > shareUpTo(cell, from))
   return groups(inside, ({ file }) => file).map(([file, cells], i, all) => {
     const { x, y, width } = file.pose
@@ -129,13 +184,37 @@ function measureBracket(picture: WalPicture) {
   })
 }
 
-function spanMarks({ file, left, width, begins, ends, line }: BracketSpan): readonly Mark[] {
+function spanMarks(
+  { file, left, width, begins, ends, line }: BracketSpan,
+  kind: 'bracket' | 'covered',
+): readonly Mark[] {
   const tick = BRACKET_DROP - 4
   const d = `M0 ${begins ? -tick : 0}V0H${width}V${ends ? -tick : 0}`
   const box = { x: 0, y: -tick, width, height: tick }
-  const item = { kind: 'bracket', text: file.segment.name, box } as const
-  const paint = { x: left, y: line.y - 2, width: STROKE.highlight, round: true, stroke: 't2', item } as const
-  return fadeMarks([shapeMark(`${file.id}:bracket`, d, paint)], presenceOf(file))
+  const item = kind === 'bracket' ? { kind, text: file.segment.name, box } : undefined
+  const stroke = kind === 'bracket' ? 't2' : 't4'
+  const paint = { x: left, y: line.y - 2, width: STROKE.highlight, round: true, stroke, item } as const
+  return fadeMarks([shapeMark(`${file.id}:${kind}`, d, paint)], presenceOf(file))
+}
+
+/** Brackets the entries before the snapshot's flag, in the color of the db that has their results. */
+function coveredMarks(flag: Box, replayLabel: readonly Mark[], picture: WalPicture): readonly Mark[] {
+  const { context, geometry } = picture
+  const { box, font } = geometry
+  // The replay's label takes this side if it has no room on its own.
+  const isTaken = replayLabel.some(({ x }) => x < flag.x)
+  const texts = isTaken ? [] : [context.t('coveredByDb'), context.t('coveredByDbBrief')]
+  return [
+    ...measureBracket(picture, 0, picture.indexOf('snapshot')).flatMap((span) => spanMarks(span, 'covered')),
+    ...factLabel('wal:covered', texts, flag.x - box.x - 2 * LABEL_GAP, {
+      x: (box.x + flag.x) / 2,
+      y: boxCenter(flag).y + BASELINE_EMS * font.body,
+      size: font.body,
+      weight: WEIGHT.bold,
+      anchor: 'middle',
+      fill: 't4',
+    }),
+  ]
 }
 
 /** Puts the bracket's label below the middle of its widest row that has room, or else beside the flag. */

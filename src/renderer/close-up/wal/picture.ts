@@ -125,6 +125,7 @@ const REFLOW = ['rotate', 'write', 'release', 'closeUp'] as const
 const TIMING: Readonly<Record<WalPiece['kind'], Partial<Record<Way, readonly WalPhase[]>>>> = {
   file: { enter: REFLOW, move: REFLOW, exit: ['purge', 'crash', ...REFLOW] },
   earlier: { enter: REFLOW, move: REFLOW, exit: REFLOW },
+  purged: { enter: ['purge'], move: REFLOW, exit: REFLOW },
   cell: { enter: ['crash', ...REFLOW], move: REFLOW, exit: ['crash', 'repair', ...REFLOW] },
   logCell: {
     enter: ['replay', 'write', 'release'],
@@ -134,6 +135,10 @@ const TIMING: Readonly<Record<WalPiece['kind'], Partial<Record<Way, readonly Wal
   memory: { enter: ['crash', 'replay'], exit: REFLOW },
   purge: { enter: REFLOW, move: REFLOW, exit: ['closeUp', 'crash'] },
   bracket: { enter: ['db', 'crash', 'replay'] },
+  note: { enter: ['db'], move: REFLOW },
+  countdown: {},
+  dbFile: {},
+  dbRow: { move: ['db'], exit: ['crash'] },
   dbMarker: { enter: ['crash', 'replay'] },
   snapshot: { move: ['sweep'] },
   durable: { move: ['write', 'sweep'] },

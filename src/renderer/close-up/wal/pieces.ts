@@ -1,6 +1,6 @@
 /** Lays out one state of the WAL and the Raft log as pieces. */
 import { foldRecords } from '../../../model/frames/fold-records.ts'
-import type { StorageView, WalRecordView, WalSegmentView } from '../../../model/frames/storage.ts'
+import type { DbRowView, StorageView, WalRecordView, WalSegmentView } from '../../../model/frames/storage.ts'
 import { clamp, type Box } from '../../graphics/geometry.ts'
 import { memoizeLayout } from '../../storage/choreography.ts'
 import {
@@ -14,6 +14,7 @@ import {
 } from './flow.ts'
 import {
   CELL_HEIGHT,
+  DB_LABEL_WIDTH,
   divideWal,
   hasBracket,
   measureRowChrome,
@@ -40,14 +41,21 @@ export type WalPiece =
     >
   /** Stands for the files that have no room. */
   | Of<'earlier', keyof Box | 'purgeable', { readonly count: number }>
+  /** The place that purged files have left. */
+  | Of<'purged', keyof Box, { readonly count: number }>
   /** A cell of the file `name`. `x` is relative to the file's first cell. */
   | Of<'cell', 'x' | 'width' | 'hatch' | 'strike', { readonly name: string; readonly record: WalRecordView }>
   /** A cell of the Raft log in memory. */
   | Of<'logCell', keyof Box | 'hatch' | 'filled', { readonly record: WalRecordView }>
   /** The parts that come and go: the memory around the Raft log, the purge, a restart's bracket, and the db's marker. */
   | Of<'memory', keyof Box>
-  | Of<'purge', keyof Box, { readonly count: number }>
+  | Of<'purge', keyof Box | 'count'>
   | Of<'bracket'>
+  /** The line below the last row of files, the countdown to the next snapshot, and the db with its rows. */
+  | Of<'note', keyof Box>
+  | Of<'countdown', keyof Box>
+  | Of<'dbFile', keyof Box>
+  | Of<'dbRow', keyof Box | 'hatch', { readonly row: DbRowView }>
   | Of<'dbMarker'>
   | Of<Marker, 'index'>
 
@@ -67,6 +75,7 @@ export const layoutWal = memoizeLayout((view: StorageView, geometry: WalGeometry
   return [
     ...filePieces(view, regions, geometry),
     ...logPieces(view, regions, geometry),
+    ...dbPieces(view, regions, geometry),
     ...part('bracket', hasBracket(view, geometry)),
     ...part('dbMarker', restart === 'recent' || geometry.featured.dbMarker),
     marker('snapshot', snapshot),
@@ -78,18 +87,18 @@ export const layoutWal = memoizeLayout((view: StorageView, geometry: WalGeometry
 
 function filePieces({ wal }: StorageView, regions: WalRegions, geometry: WalGeometry): readonly WalPiece[] {
   const { box, padding, nameHeight, gaugeHeight, cellWidth } = geometry
-  const { files: room, maxRows, purgeHeight } = regions
-  const files = flowFiles(wal, geometry, maxRows, geometry.spared)
+  const { files: room, maxRows, purgeHeight, noteHeight } = regions
+  const files = flowFiles(wal, geometry, maxRows, geometry.spared, geometry.featured.purge)
   const rows = (files.at(-1)?.row ?? 0) + 1
   const chrome = measureRowChrome(geometry)
   const cellHeight = Math.floor(
     clamp(
-      (room.height - gaugeHeight) / rows - chrome,
+      (room.height - gaugeHeight - noteHeight) / rows - chrome,
       CELL_HEIGHT.least,
-      Math.min(CELL_HEIGHT.most, 1.5 * cellWidth),
+      Math.min(CELL_HEIGHT.most, 1.75 * cellWidth),
     ),
   )
-  const height = rows * (chrome + cellHeight) + gaugeHeight
+  const height = rows * (chrome + cellHeight) + gaugeHeight + noteHeight
   // The files stay in the middle of the whole box, unless another part needs that room.
   const top = Math.max(
     room.y,
@@ -98,9 +107,10 @@ function filePieces({ wal }: StorageView, regions: WalRegions, geometry: WalGeom
   const drawn = files.filter(({ segment }) => segment !== null).length
   const hidden = wal.olderSegments + wal.segments.length - drawn
   const purgeable = purgeHeight > 0 ? wal.purgeable : 0
-  const pieces = files.flatMap(({ segment, cells, x, width, row }, i): readonly WalPiece[] => {
+  const pieces = files.flatMap(({ segment, purged, cells, x, width, row }, i): readonly WalPiece[] => {
     const y = top + row * (chrome + cellHeight) + nameHeight
     const place = { opacity: 1, x: box.x + x, y, width, height: cellHeight + 2 * padding }
+    if (purged !== undefined) return [{ kind: 'purged', id: 'wal:purged', pose: place, count: purged }]
     if (segment === null) {
       const pose = { ...place, purgeable: Number(purgeable >= hidden) }
       return [{ kind: 'earlier', id: `wal:older:${hidden}`, pose, count: hidden }]
@@ -127,10 +137,37 @@ function filePieces({ wal }: StorageView, regions: WalRegions, geometry: WalGeom
     opacity: 1,
     y: Math.min(top + height + PURGE_GAP, room.y + room.height),
     height: purgeHeight,
+    count: purgeable,
   }
-  return purgeHeight === 0
-    ? pieces
-    : [...pieces, { kind: 'purge', id: 'wal:timer', pose: purge, count: purgeable }]
+  const note = { ...box, opacity: 1, y: top + height - noteHeight, height: noteHeight }
+  return [
+    ...pieces,
+    ...(noteHeight > 0 ? [{ kind: 'note', id: 'wal:note', pose: note } as const] : []),
+    ...(purgeHeight > 0 ? [{ kind: 'purge', id: 'wal:timer', pose: purge } as const] : []),
+  ]
+}
+
+/** Lays out the countdown to the next snapshot, and as many of the db's newest rows as fit. */
+function dbPieces(
+  view: StorageView,
+  { countdown, db }: WalRegions,
+  geometry: WalGeometry,
+): readonly WalPiece[] {
+  if (countdown === null || db === null) return []
+  const { cellWidth, cellGap, padding } = geometry
+  const width = cellWidth + 2 * cellGap
+  const count = Math.floor((db.width - DB_LABEL_WIDTH - padding + cellGap) / (width + cellGap))
+  const line = { opacity: 1, y: db.y + padding, width, height: db.height - 2 * padding }
+  return [
+    { kind: 'countdown', id: 'wal:countdown', pose: { ...countdown, opacity: 1 } },
+    { kind: 'dbFile', id: 'wal:db-file', pose: { ...db, opacity: 1 } },
+    ...(view.db?.rows ?? []).slice(-count).map((row, i): WalPiece => ({
+      kind: 'dbRow',
+      id: `wal:db-row:${row.main}.${row.sub}`,
+      row,
+      pose: { ...line, x: db.x + DB_LABEL_WIDTH + i * (width + cellGap), hatch: Number(!row.isCommitted) },
+    })),
+  ]
 }
 
 function cellPieces({ name, records }: WalSegmentView, cells: readonly FlowedCell[]): readonly WalPiece[] {

@@ -11,6 +11,8 @@ export interface WalFrame {
   readonly box: Box
   /** In the overview, the Raft log's own place. The purge is then left out. */
   readonly logHome: Box | null
+  /** Whether the snapshot's flag is its file's name, and a line says how many writes cause the next. */
+  readonly namesSnapshot: boolean
   readonly featured: { readonly replay: boolean; readonly purge: boolean; readonly dbMarker: boolean }
 }
 
@@ -21,6 +23,8 @@ export interface WalGeometry extends WalFrame, FlowMeasures {
   readonly nameHeight: number
   readonly gaugeHeight: number
   readonly bracketHeight: number
+  /** Whether there is room for two rows of large cells, eight to a row. */
+  readonly isLarge: boolean
   /** The index of the entry that is not to be folded. */
   readonly spared: number | null
 }
@@ -34,6 +38,11 @@ export interface WalRegions {
   readonly files: Box
   readonly maxRows: number
   readonly purgeHeight: number
+  /** The height of the line below the last row, which decodes the snapshot's name. */
+  readonly noteHeight: number
+  /** The countdown to the next snapshot above the files, and the db below them. */
+  readonly countdown: Box | null
+  readonly db: Box | null
 }
 
 /** The characters that a cell has room for: `city=rome` on one line, `city=` on the first of two, and a fold's "12 entries". */
@@ -41,7 +50,13 @@ const CELL_CHARS = { oneLine: 9, twoLines: 5, fold: 8 }
 /** In a narrower row, in pixels, too few writes would fit if each had its key and value on one line. */
 const MIN_ONE_LINE_WIDTH = 760
 /** A cell's height in pixels: with only its index, with its contents too, and at most. */
-export const CELL_HEIGHT = { least: 18, labeled: 50, most: 116 }
+export const CELL_HEIGHT = { least: 18, labeled: 50, large: 80, most: 170 }
+/** In a box of this height, in pixels, the cells share a row's width, up to `most` pixels each. */
+const LARGE = { height: 380, cellsPerRow: 8, most: 150 }
+/** In pixels: the height of the db's box, and the gap above the files and below them. */
+const [DB_HEIGHT, PART_GAP] = [84, 12]
+/** The pixels at the start of the db's box for its icon and name. */
+export const DB_LABEL_WIDTH = 72
 /** The height in pixels of a gauge without room for the limit's handle. */
 const THIN_GAUGE = 6
 /** The pixels around the Raft log's cells, and between the memory and the disk. */
@@ -55,15 +70,25 @@ export function measureWal(frame: WalFrame, font: PanelFontSizes, spared: number
   const padding = isWide ? 8 : 4
   const [nameHeight, gaugeHeight, bracketHeight] = [font.small + 8, font.small + 12, font.body + 20]
   const spare = height - nameHeight - 2 * padding
+  const [cellGap, fileGap] = isWide ? [6, 14] : [3, 8]
+  const isLarge = hasOneLine && height >= LARGE.height && frame.logHome === null
+  // Two files then fill a row.
+  const shared = (width - fileGap - 4 * padding + 2 * cellGap) / LARGE.cellsPerRow - cellGap
+  const cellWidth = isLarge
+    ? Math.min(LARGE.most, Math.floor(shared))
+    : widthOf(hasOneLine ? CELL_CHARS.oneLine : CELL_CHARS.twoLines, font.body)
   return {
     ...frame,
+    isLarge,
     font,
     width,
-    cellWidth: widthOf(hasOneLine ? CELL_CHARS.oneLine : CELL_CHARS.twoLines, font.body),
-    foldWidth: widthOf(hasOneLine ? CELL_CHARS.fold : CELL_CHARS.twoLines + 1, font.small),
-    cellGap: isWide ? 6 : 3,
+    cellWidth,
+    foldWidth: isLarge
+      ? cellWidth
+      : widthOf(hasOneLine ? CELL_CHARS.fold : CELL_CHARS.twoLines + 1, font.small),
+    cellGap,
     padding,
-    fileGap: isWide ? 14 : 8,
+    fileGap,
     nameCharWidth: MONO_CHAR_EMS * font.small,
     nameHeight,
     gaugeHeight: spare >= 0.75 * CELL_HEIGHT.labeled + gaugeHeight + bracketHeight ? gaugeHeight : THIN_GAUGE,
@@ -75,7 +100,8 @@ export function measureWal(frame: WalFrame, font: PanelFontSizes, spared: number
 /** Returns whether a restart's bracket is drawn: from the first snapshot or crash, or if a story asks. */
 export function hasBracket({ wal, restart }: StorageView, { featured, bracketHeight }: WalGeometry): boolean {
   return (
-    bracketHeight > 0 && (wal.snapshot !== null || restart !== 'none' || featured.replay || featured.purge)
+    bracketHeight > 0 &&
+    (wal.snapshot !== null || restart !== 'none' || Object.values(featured).includes(true))
   )
 }
 
@@ -89,13 +115,17 @@ export function measureMediumTitle({ font }: WalGeometry): number {
   return font.small + 10
 }
 
-/** Gives the Raft log its room during a restart, and the purge when a file can go, as long as the files keep enough. */
+/** Gives the Raft log its room during a restart, the purge when a file can go, and then the rest, as long as the files keep enough. */
 export function divideWal(view: StorageView, geometry: WalGeometry): WalRegions {
-  const { box, logHome, featured, gaugeHeight, font } = geometry
+  const { box, logHome, featured, gaugeHeight, font, isLarge } = geometry
   const measureFiles = (rows: number, cell: number): number =>
     rows * (measureRowChrome(geometry) + cell) + gaugeHeight
   const title = measureMediumTitle(geometry)
-  const log = { ...box, y: box.y + title, height: clamp(0.15 * box.height, 36, 68) }
+  const log = {
+    ...box,
+    y: box.y + title,
+    height: isLarge ? CELL_HEIGHT.large : clamp(0.15 * box.height, 36, 68),
+  }
   const memory = { ...box, height: title + log.height + MEMORY_GAP }
   const above = memory.height + MEMORY_GAP + title + Math.floor(box.height / 40)
   const hasMemory =
@@ -104,22 +134,40 @@ export function divideWal(view: StorageView, geometry: WalGeometry): WalRegions 
     view.wal.segments.length > 0 &&
     box.height - above >= measureFiles(1, log.height)
   const left = box.height - (hasMemory ? above : 0)
-  const purge = font.body + font.small + 12
+  const purge = font.body + font.small + (isLarge ? 20 : 12)
   const hasPurge =
     logHome === null &&
     view.memory?.purgeAt != null &&
     (view.wal.purgeable > 0 || (featured.purge && view.wal.maxSegments > 0)) &&
     left - purge >= measureFiles(1, log.height)
   const purgeHeight = hasPurge ? purge : 0
-  const files = { ...box, y: box.y + box.height - left, height: left - purgeHeight }
+  const dbRoom = purge + DB_HEIGHT + 2 * PART_GAP
+  const hasDb =
+    featured.dbMarker && !hasMemory && left - purgeHeight - dbRoom >= measureFiles(1, CELL_HEIGHT.large)
+  const files = {
+    ...box,
+    y: box.y + box.height - left + (hasDb ? purge + PART_GAP : 0),
+    height: left - purgeHeight - (hasDb ? dbRoom : 0),
+  }
   // On a phone, only the setup has room beside the open file.
   const needsTwoRows =
     box.width < NARROW_STAGE_WIDTH && (view.wal.segments.at(-1)?.index ?? 0) > findSetupEnd(view.wal) + 1
+  const twoRows = measureFiles(2, isLarge ? CELL_HEIGHT.large : CELL_HEIGHT.labeled)
+  const note = font.small + 6
+  const hasNote =
+    logHome === null &&
+    geometry.bracketHeight > 0 &&
+    (geometry.namesSnapshot || isLarge || view.wal.snapshot !== null) &&
+    files.height - note >= measureFiles(1, CELL_HEIGHT.labeled)
+  const noteHeight = hasNote ? note : 0
   return {
     memory: hasMemory ? memory : null,
     log: hasMemory ? log : logHome,
     files,
-    maxRows: needsTwoRows && files.height >= measureFiles(2, CELL_HEIGHT.labeled) ? 2 : 1,
+    maxRows: (isLarge || needsTwoRows) && files.height - noteHeight >= twoRows ? 2 : 1,
     purgeHeight,
+    noteHeight,
+    countdown: hasDb ? { ...box, height: purge } : null,
+    db: hasDb ? { ...box, y: box.y + box.height - DB_HEIGHT - PART_GAP / 2, height: DB_HEIGHT } : null,
   }
 }

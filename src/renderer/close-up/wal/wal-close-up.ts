@@ -7,24 +7,41 @@ import { presenceOf, findPhase } from '../../storage/choreography.ts'
 import { factLabel, fittingLabel } from '../../storage/piece-marks.ts'
 import type { CloseUpInput } from '../input.ts'
 import { memoryCellMarks } from './cells.ts'
+import { diskListingMarks, placeDiskListing } from './disks.ts'
 import { earlierFilesMarks, fileMarks } from './files.ts'
-import { dbMarkerMarks, replayMarks } from './markers.ts'
+import { dbMarkerMarks, noteMarks, replayMarks } from './markers.ts'
 import { composeWalPicture, type LivePiece, type WalPicture } from './picture.ts'
-import { purgeMarks } from './purge.ts'
+import { purgedFilesMarks, purgeMarks } from './purge.ts'
 import { measureMediumTitle, MEMORY_GAP } from './regions.ts'
+import { countdownMarks, dbRowsMarks } from './snapshot.ts'
+
+/** The pixels between the opened member's files and the listing. */
+const LISTING_GAP = 6
 
 /** Draws the WAL's files, and the other parts once they matter or a story asks for them (README.md). */
 export function walCloseUpMarks(input: CloseUpInput): readonly Mark[] {
   const { context, space } = input
-  const { area } = space
+  const listing = placeDiskListing(input)
+  const area = {
+    ...space.area,
+    height: space.area.height - (listing === null ? 0 : listing.box.height + LISTING_GAP),
+  }
   const featured = {
     replay: isFeatured(context, 'replay'),
     purge: isFeatured(context, 'purge'),
     dbMarker: isFeatured(context, 'db-marker'),
   }
-  const picture = composeWalPicture(input, { box: area, logHome: null, featured })
+  const picture = composeWalPicture(input, {
+    box: area,
+    logHome: null,
+    namesSnapshot: context.style.listsDisks,
+    featured,
+  })
   return [
     ...picture.all('memory').flatMap((memory) => mediaMarks(memory, area, picture)),
+    ...picture.all('dbFile').flatMap((db) => fadeMarks(dbRowsMarks(db, picture), presenceOf(db))),
+    ...picture.all('countdown').flatMap((countdown) => countdownMarks(countdown, picture)),
+    ...(listing === null ? [] : diskListingMarks(listing, picture)),
     ...pictureMarks(picture),
     ...picture.all('purge').flatMap((purge) => purgeMarks(purge, picture)),
   ]
@@ -33,7 +50,7 @@ export function walCloseUpMarks(input: CloseUpInput): readonly Mark[] {
 /** Draws only the Raft log's cells and the WAL's files, for a picture that has its own headings. */
 export function logAndWalMarks(input: CloseUpInput, log: Box, files: Box): readonly Mark[] {
   const featured = { replay: false, purge: false, dbMarker: false }
-  return pictureMarks(composeWalPicture(input, { box: files, logHome: log, featured }))
+  return pictureMarks(composeWalPicture(input, { box: files, logHome: log, namesSnapshot: false, featured }))
 }
 
 function pictureMarks(picture: WalPicture): readonly Mark[] {
@@ -56,9 +73,11 @@ function drawPicture(picture: WalPicture): readonly Mark[] {
   return [
     ...withRole('wal', [
       ...all('earlier').flatMap((piece) => earlierFilesMarks(piece, picture)),
+      ...all('purged').flatMap((piece) => purgedFilesMarks(piece, picture)),
       ...files.flatMap((file) => fileMarks(file, picture)),
     ]),
     ...all('bracket').flatMap((piece) => fadeMarks(replayMarks(picture), presenceOf(piece))),
+    ...all('note').flatMap((piece) => fadeMarks(noteMarks(piece, picture), presenceOf(piece))),
     ...all('dbMarker').flatMap((piece) =>
       withRole('db', fadeMarks(dbMarkerMarks(picture), 2 * presenceOf(piece) - 1)),
     ),

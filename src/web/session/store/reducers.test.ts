@@ -48,7 +48,16 @@ function memberView(name: string, term: number): MemberView {
     believesItLeads: false,
     voterSets: [],
     progress: null,
-    disk: { fsyncMicros: 4000, sync: null, walBytes: 0, durableBytes: 0, segmentFill: 0, segments: [] },
+    disk: {
+      fsyncMicros: 4000,
+      sync: null,
+      walBytes: 0,
+      durableBytes: 0,
+      segmentFill: 0,
+      segments: [],
+      db: null,
+    },
+    files: { wal: [], olderWal: 0, snap: [], olderSnap: 0 },
     tickMicros: 100_000,
   }
 }

@@ -42,8 +42,9 @@ const LOG_FIELDS: ReadonlySet<string> = new Set([
     'revision',
     'list',
     'progress',
+    'files',
   ] satisfies (keyof MemberView)[]),
-  ...(['sync', 'walBytes', 'durableBytes', 'segmentFill', 'segments'] satisfies (keyof DiskView)[]),
+  ...(['sync', 'walBytes', 'durableBytes', 'segmentFill', 'segments', 'db'] satisfies (keyof DiskView)[]),
   'committed' satisfies keyof ClusterView,
 ])
 

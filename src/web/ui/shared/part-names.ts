@@ -11,10 +11,16 @@ export const PART_KINDS = [
   'revision',
   'db-row',
   'db-page',
+  'snapshot',
+  'file',
 ] as const
 
 /** Returns an item's accessible name. That of a storage part includes its kind. */
-export function nameDrawnItem(t: Translator, { kind, text = '' }: DrawnItem): string {
+export function nameDrawnItem(t: Translator, { kind, text = '', member = '', path }: DrawnItem): string {
   const part = PART_KINDS.find((one) => one === kind)
-  return part === undefined ? text : t(`stage.part ${part === 'revision' ? 'db-row' : part}`, { text })
+  if (part === 'file') return t('stage.part file', { text, name: member })
+  // In the Logs view, a snapshot is no file, and has its own text.
+  return part === undefined || (part === 'snapshot' && path === undefined)
+    ? text
+    : t(`stage.part ${part === 'revision' ? 'db-row' : part}`, { text })
 }

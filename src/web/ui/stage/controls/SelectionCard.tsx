@@ -5,6 +5,8 @@ import { useApp, useCapabilities } from '../../../session/session-context.tsx'
 import { HANDHELD_MEDIA_QUERY } from '../../kit/breakpoints.ts'
 import { useMediaQuery } from '../../kit/use-media.ts'
 import { EntryCard } from '../../selection-card/EntryCard.tsx'
+import { FileCard } from '../../selection-card/FileCard.tsx'
+import { parseDataFileName } from '../../../../model/frames/data-files.ts'
 import { WalRecordCard } from '../../selection-card/WalRecordCard.tsx'
 import { usePlaybackHold } from '../../shared/session-hooks.ts'
 import { LinkCard, MemberCard, MessageCard } from '../deferred.ts'
@@ -26,8 +28,10 @@ export function useCardSelection(): AppSelection | null {
           ? selection
           : null
       case 'file':
-        // The Disk panel shows the selected record itself.
-        return stage.kind === 'wal' && !(isDetailsOpen && panel === 'disk') && selection.offset !== null
+        // The Disk panel shows the selected file or record itself.
+        return stage.kind === 'wal' &&
+          !(isDetailsOpen && panel === 'disk') &&
+          parseDataFileName(selection.path) !== null
           ? selection
           : null
       default:
@@ -58,7 +62,11 @@ export function SelectionCard({ selection }: { readonly selection: AppSelection 
     case 'entry':
       return <EntryCard selected={selection} />
     case 'file':
-      return <WalRecordCard selected={selection} />
+      return selection.offset === null ? (
+        <FileCard selected={selection} />
+      ) : (
+        <WalRecordCard selected={selection} />
+      )
     default:
       return null
   }

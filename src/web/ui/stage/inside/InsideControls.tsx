@@ -87,7 +87,7 @@ function Parts({ member, items }: { readonly member: string; readonly items: rea
   const selected = useApp(({ view }) => JSON.stringify(view.selection))
   const parts = PART_KINDS.flatMap((kind) =>
     items
-      .filter((item) => item.kind === kind && item.member === member)
+      .filter((item) => item.kind === kind && (item.member === member || kind === 'file'))
       // In the overview, a record selects its entry, which has a button already.
       .filter((item) => item.kind !== 'wal-record' || item.record !== undefined)
       .map((item) => ({

@@ -25,7 +25,12 @@ test.each<[Partial<DrawnItem>, object]>([
   [{ kind: 'key', text: 'long…#0123abcd' }, FILE],
   [{ kind: 'key', box: { ...BOX, x: 8 } }, FILE],
 ])('a click on a segment under %j selects %j', (top, selection) => {
-  expect(hitTestInside({ x: 5, y: 5 }, [SEGMENT, { ...SEGMENT, ...top }])).toEqual(selection)
+  expect(
+    hitTestInside({ x: 5, y: 5 }, [
+      { ...SEGMENT, path: FILE.path },
+      { ...SEGMENT, ...top },
+    ]),
+  ).toEqual(selection)
 })
 
 test('a selected key has a text only if it is valid UTF-8', () => {

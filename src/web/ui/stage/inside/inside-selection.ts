@@ -31,14 +31,15 @@ export function useInsideOptions(): InsideOptions | undefined {
   const excerpt = step?.excerpt
   const key = selectedKeyText(selection) ?? storyKey
   const record = useMemo(() => selectedWalRecord(selection), [selection])
+  const file = selection?.kind === 'file' && selection.offset === null ? selection : undefined
   const picture = useApplicationPicture(useApp(selectApplication))
   return useMemo(
     () =>
       drawn.member === null
         ? undefined
-        : { ...drawn, line, canAct, entry, sub, key, record, commands, excerpt },
+        : { ...drawn, line, canAct, entry, sub, key, file, record, commands, excerpt },
     // The stage must be drawn again once the picture has loaded.
-    [drawn, line, canAct, entry, sub, key, record, commands, excerpt, picture],
+    [drawn, line, canAct, entry, sub, key, file, record, commands, excerpt, picture],
   )
 }
 
@@ -62,17 +63,18 @@ export function selectionOf({
   revision,
   sub,
   record,
+  path,
   text = '',
 }: DrawnItem): AppSelection | null {
   if (record !== undefined)
     return { kind: 'file', member, path: WAL_DIR + record.segment, offset: record.offset }
   if (entry !== undefined)
     return { kind: 'entry', member, ...entry, ...(revision !== undefined && { revision, sub }) }
-  if (kind === 'wal-segment') return { kind: 'file', member, path: WAL_DIR + text, offset: null }
+  if (path !== undefined) return { kind: 'file', member, path, offset: null }
   return kind === 'key' && isKeyComplete(text) ? { kind: 'key', key: toBinaryString(encodeUtf8(text)) } : null
 }
 
-/** Finds the topmost entry, record, revision, key or segment at a point of the inside view. */
+/** Finds the topmost entry, record, revision, key or file at a point of the inside view. */
 export function hitTestInside(point: Point, items: readonly DrawnItem[]): AppSelection | null {
   const hits = items.filter(({ box }) => distance(point, nearestPointInBox(box, point)) < 3)
   return hits.map(selectionOf).findLast((selection) => selection !== null) ?? null
