@@ -43,7 +43,7 @@ export function PhoneLayout({ onHelp }: { readonly onHelp: () => void }) {
   const needsTallStage = useApp(({ view }) => view.stage.member !== null || view.stage.kind === 'logs')
   usePlayback(subject !== null || visibleArea !== null)
   // Exercises are solved on the stage, so their sheet starts lower.
-  const bounds = sheetBounds(height, storyKind === 'exercise' ? 0.27 : 0.38)
+  const bounds = sheetBounds(height, storyKind === 'exercise' ? 0.25 : 0.38)
   // An exercise on whole logs needs no panel, so its sheet shows only the tabs until the user reaches for it.
   const [isSheetUsed, setSheetUsed] = useState(false)
   // The tabs render in a portal, so their React events do not bubble through the sheet.
