@@ -14,6 +14,8 @@ import { createHealthyTestWorld, drawTestStage } from '../support/worlds.ts'
 
 const FROM = 5_500_000
 const GAP = 100_000
+/** On a lower stage, the members stand in a row. */
+const RING_STAGES = STAGE_SIZES.filter(({ size }) => size.height > 200)
 
 /** Returns a run in which additions are accepted, refused or lost, between crashes and restarts. */
 function createRun(seed: number): Recording {
@@ -37,7 +39,7 @@ function createRun(seed: number): Recording {
 test('over random runs, members move only when one is added, straight to their new seats, and keep their order', () => {
   const outcomes = new Set<string>()
   for (const seed of coveringSeeds(8)) {
-    const { size, reserved } = STAGE_SIZES[seed % STAGE_SIZES.length]!
+    const { size, reserved } = RING_STAGES[seed % RING_STAGES.length]!
     const options = { size, reserved, isFreePlay: true }
     const frames = [...samplePlayback(createRun(seed), { from: FROM, to: FROM + 7 * GAP, stepMs: 120 })].map(
       ({ world, events, at, viewMs }) => {

@@ -145,7 +145,11 @@ function askAndVerify(cluster: Rehearsal, member: string) {
     ({ candidate, reason }) => candidate === member && reason === 'stale-log',
   )
   const crashed = plan.value.inputs.flatMap(({ input }) => (input.kind === 'crash' ? input.member : []))
-  return { outcome: isRejected ? 'rejected' : 'not rejected', crashed }
+  // A leader that is voted out meanwhile need not crash.
+  const deposed = listEvents(plan.value, 'role', cluster.sim.trace.length).flatMap(({ member: name, from }) =>
+    from === 'leader' ? name : [],
+  )
+  return { outcome: isRejected ? 'rejected' : 'not rejected', crashed: [...crashed, ...deposed] }
 }
 
 test('over random states, Ask for votes is offered for each voter that is behind, and does what its label says', () => {
