@@ -126,7 +126,7 @@ describe('what the revisions close-up shows', () => {
     expect([texts('note'), texts('row-key'), listTexts(marks).includes('version 2')]).toEqual([[], [], false])
     expectRevisionsToMatch(marks, readExportedRows(run, MEMBER), 6)
     const dots = marks.filter(({ id }) => /^index:\d+:0:revision$/.test(id))
-    expect(listTexts(dots)).toEqual(['2', '3', '4', '5', '6'])
+    expect(listTexts(dots)).toEqual(['2', '3', '4', '6'])
     const ofKey = drawRevisions(run, step, { parts: [], key: 'pet' })
     expect(listTexts(ofKey)).toEqual(expect.arrayContaining(['version 1', 'tombstone', 'new generation']))
     const ofRow = drawRevisions(run, step, { parts: [], entry: step.view.revisions!.rows[0]!.index })

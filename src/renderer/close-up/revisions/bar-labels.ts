@@ -38,7 +38,8 @@ export function barLabelMarks(
   picture: RevisionsPicture,
 ): readonly Mark[] {
   const { laneKind } = picture.regions
-  const dot = drawDot(bar, lane, picture)
+  // In the history, a tombstone's name needs the dot's room.
+  const dot = laneKind === 'history' && bar.row.value === null ? null : drawDot(bar, lane, picture)
   const x = dot?.end ?? measurePadding(lane.pose.width)
   const room = width - x - (laneKind === 'history' ? TEXT_MARGIN : 1)
   const label =
