@@ -386,6 +386,7 @@ export const picture = {
       : `a restart replays ${p.n} truncated ${pluralize(p.n, 'entry', 'entries')}`,
   toReplayBrief: (p: { n: number }) => `${formatInteger(p.n)} to replay`,
   replaying: (p: { done: number; n: number }) => `replaying ${p.done} of ${p.n}`,
+  hollowNote: 'hollow: not yet known to be committed',
   logInMemory: 'MEMORY: Raft log',
   // Inside a member
   memoryName: 'MEMORY',

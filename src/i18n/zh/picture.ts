@@ -361,6 +361,7 @@ export const picture: Catalog<'picture'> = {
       : `重启会重放 ${p.n} 个已截掉的条目`,
   toReplayBrief: (p) => `要重放 ${p.n} 条`,
   replaying: (p) => `正在重放 ${p.done} / ${p.n}`,
+  hollowNote: '空心：还不知道是否已提交',
   logInMemory: '内存：Raft 日志',
   memoryName: '内存',
   memoryNote: '宕机即丢失',

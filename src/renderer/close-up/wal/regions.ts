@@ -111,8 +111,8 @@ export function measureRowChrome({ nameHeight, padding, bracketHeight }: WalGeom
 }
 
 /** Returns the height of the line that names the memory or the disk. */
-export function measureMediumTitle({ font }: WalGeometry): number {
-  return font.small + 10
+export function measureMediumTitle({ font, isLarge }: WalGeometry): number {
+  return isLarge ? font.body + 12 : font.small + 10
 }
 
 /** Gives the Raft log its room during a restart, the purge when a file can go, and then the rest, as long as the files keep enough. */
@@ -124,7 +124,7 @@ export function divideWal(view: StorageView, geometry: WalGeometry): WalRegions 
   const log = {
     ...box,
     y: box.y + title,
-    height: isLarge ? CELL_HEIGHT.large : clamp(0.15 * box.height, 36, 68),
+    height: isLarge ? Math.min(CELL_HEIGHT.most, 0.23 * box.height) : clamp(0.15 * box.height, 36, 68),
   }
   const memory = { ...box, height: title + log.height + MEMORY_GAP }
   const above = memory.height + MEMORY_GAP + title + Math.floor(box.height / 40)

@@ -92,7 +92,7 @@ function drawPicture(picture: WalPicture): readonly Mark[] {
 function mediaMarks(piece: LivePiece<'memory'>, area: Box, picture: WalPicture): readonly Mark[] {
   const { context, geometry, view } = picture
   const { t } = context
-  const { font } = geometry
+  const { font, isLarge } = geometry
   const title = measureMediumTitle(geometry)
   const memory = { ...piece.pose, x: area.x - TEXT_MARGIN, width: area.width + 2 * TEXT_MARGIN }
   const diskY = memory.y + memory.height + MEMORY_GAP
@@ -102,11 +102,27 @@ function mediaMarks(piece: LivePiece<'memory'>, area: Box, picture: WalPicture):
       ? (findPhase(picture, 'crash')?.progress ?? 1)
       : 1 - 10 * (findPhase(picture, 'replay')?.progress ?? 1)
   const titleIn = ({ y }: Box) =>
-    ({ x: area.x + 2, y: y + 0.72 * title, size: font.small, weight: WEIGHT.bold, fill: 'i2' }) as const
+    ({
+      x: area.x + 2,
+      y: y + 0.72 * title,
+      size: isLarge ? font.body : font.small,
+      weight: WEIGHT.bold,
+      fill: isLarge ? 'i1' : 'i2',
+    }) as const
+  const noteIn = (box: Box) =>
+    ({
+      ...titleIn(box),
+      x: area.x + area.width - 2,
+      anchor: 'end',
+      weight: WEIGHT.regular,
+      fill: 'i2',
+    }) as const
+  const noteRoom = area.width / 2 - TEXT_MARGIN
+  const hasHollow = picture.all('logCell').some((cell) => cell.pose.filled < 0.5 && presenceOf(cell) > 0.5)
   const notice = {
     x: boxCenter(memory).x,
     y: memory.y + (memory.height + title) / 2,
-    size: font.body,
+    size: isLarge ? font.title : font.body,
     weight: WEIGHT.bold,
     anchor: 'middle',
     fill: 'bad',
@@ -122,12 +138,17 @@ function mediaMarks(piece: LivePiece<'memory'>, area: Box, picture: WalPicture):
     ),
     ...factLabel('wal:memory:title', [t('logInMemory')], area.width, titleIn(memory)),
     ...factLabel('wal:disk:title', [t('walOnDisk')], area.width, titleIn(disk)),
+    ...(isLarge && hasHollow
+      ? factLabel('wal:memory:note', [t('hollowNote')], noteRoom, noteIn(memory))
+      : []),
+    ...(isLarge && !view.ignoresFsync
+      ? factLabel('wal:disk:note', [t('diskNote')], noteRoom, noteIn(disk))
+      : []),
     // The db's marker takes the line on which the open file says this.
     ...(view.ignoresFsync && picture.all('dbMarker').length > 0
-      ? factLabel('wal:disk:unsafe', [t('fsyncOff')], area.width / 2 - TEXT_MARGIN, {
-          ...titleIn(disk),
-          x: area.x + area.width - 2,
-          anchor: 'end',
+      ? factLabel('wal:disk:unsafe', [t('fsyncOff')], noteRoom, {
+          ...noteIn(disk),
+          weight: WEIGHT.bold,
           fill: 'bad',
         })
       : []),
