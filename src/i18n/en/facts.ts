@@ -1,5 +1,4 @@
 import { USER_CLIENT_NAME } from '../../model/input/client-name.ts'
-import { listLaterStarters } from '../../model/claims/race.ts'
 import type { ClaimOfKind, EntryReplicationStatus } from '../../model/claims/claim.ts'
 import {
   b,
@@ -30,9 +29,8 @@ export const raceFact: StateClaimTemplate<ClaimOfKind<'race'>> = (f) => {
     timeout: 'Its timer ran out, though this was not the first campaign.',
     prompted: 'It was told to campaign, and did not wait for its timer.',
   }[f.start]
-  const [later = [], behind = []] = [listLaterStarters(f), f.rows.filter((row) => row.isTooFarBehind)].map(
-    (rows) => rows.map(({ member }) => member),
-  )
+  const later = f.rows.filter((row) => row.hasStartedLater).map(({ member }) => member)
+  const behind = f.rows.filter((row) => row.isTooFarBehind).map(({ member }) => member)
   return p`${start}${later.length === 0 ? '' : p` The ${pluralize(later.length, 'timer', 'timers')} of ${memberListParts(later)} started later.`}${behind.length === 0 ? '' : p` ${memberListParts(behind)} could not win: ${pluralize(behind.length, 'its log is', 'their logs are')} behind.`}`
 }
 

@@ -1,4 +1,3 @@
-import { listLaterStarters } from '../../model/claims/race.ts'
 import type { ClaimOfKind, EntryReplicationStatus } from '../../model/claims/claim.ts'
 import {
   b,
@@ -22,9 +21,8 @@ export const raceFact: StateClaimTemplate<ClaimOfKind<'race'>> = (f) => {
     timeout: '它的计时器到期了，不过在这之前已经有过一次参选。',
     prompted: '它是被要求参选的，没有等计时器到期。',
   }[f.start]
-  const [later = [], behind = []] = [listLaterStarters(f), f.rows.filter((row) => row.isTooFarBehind)].map(
-    (rows) => rows.map(({ member }) => member),
-  )
+  const later = f.rows.filter((row) => row.hasStartedLater).map(({ member }) => member)
+  const behind = f.rows.filter((row) => row.isTooFarBehind).map(({ member }) => member)
   return p`${start}${later.length === 0 ? '' : p`${memberListParts(later)} 的计时器开始得更晚。`}${behind.length === 0 ? '' : p`${memberListParts(behind)} 的日志落后，不可能当选。`}`
 }
 

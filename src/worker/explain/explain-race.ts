@@ -15,6 +15,8 @@ export function explainRace(result: TraceEventOf<'election'>, context: WhyCardIn
   const campaign = events.findLast((event) => event.kind === 'campaign' && event.member === result.member)
   if (candidate === undefined || campaign?.kind !== 'campaign') return null
   const timers = events[0]?.kind === 'timer-fired' ? events[0].timers : []
+  const own = timers.find(({ member }) => member === candidate.name)
+  const winningTimeout = result.isFirst === true ? (own?.timeout ?? 0) : 0
   const sets = memberVoterSets(candidate, world)
   const reached = reachableVoters(candidate.name, world, sets)
   // The winner has already appended the first entry of its term.
@@ -37,6 +39,7 @@ export function explainRace(result: TraceEventOf<'election'>, context: WhyCardIn
       member: name,
       status,
       timer: timer === undefined ? null : { timeout: timer.timeout, left: timer.left },
+      hasStartedLater: timer !== undefined && timer.left > 0 && timer.timeout <= winningTimeout,
       last,
       isTooFarBehind: status === 'running' && isBehind && !couldWin(voter),
       vote: findVote(voter, result, events, reached.includes(name)),

@@ -46,7 +46,15 @@ export function verifyRace({ member, start, rows }: ElectionRace, seen: ClaimChe
   const { fired, isFirst } = findCampaignStart(sim, member)
   const raft = raftStatusOf(sim, member)
   const voters = [...(raft?.voters ?? []), ...(raft?.votersOutgoing ?? [])].map((id) => memberNameOf(sim, id))
-  const isTrue = ({ member: name, status, timer, last, isTooFarBehind, vote }: RaceRow): boolean => {
+  const isTrue = ({
+    member: name,
+    status,
+    timer,
+    hasStartedLater,
+    last,
+    isTooFarBehind,
+    vote,
+  }: RaceRow): boolean => {
     const was = name === member ? before(name).raft : raftStatusOf(sim, name)
     const drawn = fired?.timers.find((one) => one.member === name)
     const supporters = rows.filter((one) => one.status !== 'down' && !isLogBehind(last, one.last))
@@ -55,6 +63,8 @@ export function verifyRace({ member, start, rows }: ElectionRace, seen: ClaimChe
       status === sim.member(name).status &&
       timer?.timeout === drawn?.timeout &&
       timer?.left === drawn?.left &&
+      hasStartedLater ===
+        (isFirst && timer !== null && timer.left > 0 && timer.timeout <= (rows[0]?.timer?.timeout ?? 0)) &&
       (was === null || (was.lastIndex === last.index && was.lastTerm === last.term)) &&
       (!isTooFarBehind || raft?.votersOutgoing.length !== 0 || supporters.length < raft.quorum) &&
       verifyVote(name, vote, member, seen)
