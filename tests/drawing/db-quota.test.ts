@@ -103,7 +103,8 @@ test('only a put that this member has applied is said to be saved', async () => 
 })
 
 test('in the cluster view, the seats have whole names, and alarm list names the alarm', async () => {
-  const lines = 'set members=master-a,master-b,master-c\nset quota-backend-bytes=30000\nshow cluster'
+  const lines =
+    'set members=master-a,master-b,master-c\nset quota-backend-bytes=30000\nshow cluster\nspotlight quorum'
   const id = compressTextForUrl(
     `# A\n\n~~~lab playground\n${lines}\nwrite 18 of 2000 bytes # fails\nwait 1s\ncrash master-c\netcdctl alarm list\n~~~\n\nB.`,
   )

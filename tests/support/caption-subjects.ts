@@ -70,7 +70,12 @@ export function findMissingSubjects(
             (mark) => mark.member === name || (mark.kind === 'figure' && pattern.test(mark.text ?? '')),
           )
         : candidates.some((mark) => pattern.test(mark.text ?? ''))
-      return isDrawn ? [] : phrase
+      // A member that etcd refuses to add has no row in the Logs view, and the card of that decision stands for it.
+      const isRefused = marks.some(
+        ({ kind, text: card = '' }) =>
+          kind === 'callout' && new RegExp(`Can ${name} be added|添加 ${name}\\b`).test(card),
+      )
+      return isDrawn || isRefused ? [] : phrase
     })
   })
   return [...new Set(missing)]

@@ -26,7 +26,10 @@ export const matchIndexFact: StateClaimTemplate<ClaimOfKind<'reached'>> = (f) =>
 export const raceFact: StateClaimTemplate<ClaimOfKind<'race'>> = (f) => {
   const start = {
     first: 'Its timer ran out first. Timeouts are random.',
-    timeout: 'Its timer ran out, though this was not the first campaign.',
+    timeout:
+      f.rows.length === 1
+        ? 'Its timer ran out.'
+        : 'Its timer ran out, though this was not the first campaign.',
     prompted: 'It was told to campaign, and did not wait for its timer.',
   }[f.start]
   const later = f.rows.filter((row) => row.hasStartedLater).map(({ member }) => member)

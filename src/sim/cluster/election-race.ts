@@ -43,7 +43,10 @@ export function recordCampaign(
   if (cause?.kind !== 'election') {
     const since: SimMicros | null =
       cause?.kind === 'timer-fired' ? cluster.at - cause.ticks * member.tickMicros : null
-    member.timedOutFirst = since !== null && cluster.members.every(({ campaignedAt }) => campaignedAt < since)
+    member.timedOutFirst =
+      since !== null &&
+      cluster.members.length > 1 &&
+      cluster.members.every(({ campaignedAt }) => campaignedAt < since)
   }
   member.campaignedAt = cluster.at
 }

@@ -23,7 +23,9 @@ export function findCampaignStart(
   const since = fired.at - (fired.timers.find((timer) => timer.member === member)?.timeout ?? NaN)
   return {
     fired,
-    isFirst: !events.some(({ kind, at, id }) => kind === 'campaign' && at >= since && id < fired.id),
+    isFirst:
+      sim.members.length > 1 &&
+      !events.some(({ kind, at, id }) => kind === 'campaign' && at >= since && id < fired.id),
   }
 }
 
