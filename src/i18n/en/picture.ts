@@ -404,6 +404,7 @@ export const picture = {
   commitMarker: 'committed',
   open: 'open',
   closed: 'closed',
+  closedAt: (p: { bytes: number }) => `closed at ${formatInteger(p.bytes)} B`,
   notFlushed: 'not flushed yet',
   deleted: 'deleted',
   moreKeys: (p: { n: number }) => `+${p.n} ${pluralize(p.n, 'key', 'keys')}`,

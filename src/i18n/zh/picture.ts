@@ -378,6 +378,7 @@ export const picture: Catalog<'picture'> = {
   commitMarker: '已提交',
   open: '当前段',
   closed: '已关闭',
+  closedAt: (p) => `${p.bytes} B 时关闭`,
   notFlushed: '尚未落盘',
   deleted: '已删除',
   moreKeys: (p) => `另有 ${p.n} 个键`,

@@ -16,7 +16,7 @@ export interface StageHomes {
   readonly note?: Box | undefined
   /** The card place, above the request list. Only a stage with a column has one. */
   readonly card?: Box
-  /** Without a column, the strip of a featured quorum. */
+  /** The place of a featured quorum: beside the ring next to the page's column, or without any column a strip. */
   readonly quorum?: Box
 }
 
@@ -30,8 +30,9 @@ const MIN_HEIGHT_FOR_QUORUM = 200
 
 /** The playground's column beside the stage, in pixels. The place for a card is at its top. */
 export const PAGE_COLUMN = { width: 304, cardHeight: 216 }
-/** A featured quorum may have two cards. Its place grows up to `maxHeight`, but leaves `rest` to a demo's steps. */
-export const QUORUM_PLACE = { maxHeight: 322, rest: 240 }
+
+/** The share of a wide stage beside that column that a featured quorum takes. */
+const QUORUM_SHARE = 0.35
 
 export const NOTE_HEIGHT = 26
 /** The room above the column's list for its heading, in pixels. */
@@ -58,21 +59,19 @@ export function layoutHomes(
     : layoutStrip(size, top, hasNote, hasQuorum && height - top >= MIN_HEIGHT_FOR_QUORUM)
 }
 
-/** The members have the whole stage. A card, and a demo's request, are beyond its edge. */
+/** The members have the whole stage, but for a featured quorum. A card, and a demo's request, are beyond its edge. */
 function layoutBesideColumn(size: StageSize, top: number, hasNote: boolean, hasQuorum: boolean) {
   const [x, width] = [size.width + 2 * GAP, PAGE_COLUMN.width - 4 * GAP]
-  const height = clamp(
-    hasQuorum ? size.height - QUORUM_PLACE.rest : 0,
-    PAGE_COLUMN.cardHeight,
-    QUORUM_PLACE.maxHeight,
-  )
-  const card = { x, y: GAP, width, height: height - 2 * GAP }
+  const card = { x, y: GAP, width, height: PAGE_COLUMN.cardHeight - 2 * GAP }
   const requests = [{ x, y: size.height - 58 - 2 * GAP, width, height: 58 }]
   const note = { x: MARGIN, y: top + 2, width: size.width - 2 * MARGIN, height: NOTE_HEIGHT }
   const y = hasNote ? note.y + note.height : top
+  const side = hasQuorum && size.width >= WIDE_STAGE_WIDTH ? Math.round(QUORUM_SHARE * size.width) : 0
+  const height = Math.min(1.1 * side, size.height - y - 2 * GAP)
+  const quorum = { x: size.width - side - MARGIN, y: (y + size.height - height) / 2, width: side, height }
   return {
-    homes: { requests, card, ...(hasNote && { note }) },
-    ring: { x: MARGIN, y, width: size.width - 2 * MARGIN, height: size.height - y },
+    homes: { requests, card, ...(hasNote && { note }), ...(side > 0 && { quorum }) },
+    ring: { x: MARGIN, y, width: size.width - 2 * MARGIN - side, height: size.height - y },
   }
 }
 

@@ -86,7 +86,7 @@ const CELL_SHARE = { usual: 0.64, close: 0.74 }
 /** The largest sizes in pixels of what is beside the cells. They give up room to a projector's large labels, and to a table that has to be brief. */
 const LIMITS = {
   narrow: { radius: 14, arcWidth: 16, gutterWidth: NARROW_BRACKET_WIDTH },
-  usual: { radius: Infinity, arcWidth: 130, gutterWidth: 340 },
+  usual: { radius: Infinity, arcWidth: 150, gutterWidth: 340 },
   projector: { radius: Infinity, arcWidth: 32, gutterWidth: 246 },
   labeled: { radius: 22, arcWidth: 48, gutterWidth: 238 },
   notation: { radius: 22, arcWidth: 38, gutterWidth: 208 },
@@ -164,12 +164,12 @@ export function layoutLogRows(
   const radius = Math.min(fitDiscRadius(rowPitch), isNarrow ? 24 : 0.04 * width + 4, limits.radius)
   // Just above the narrow layout, the arcs give up room so that the cells keep their labels.
   const arcWidth = Math.min(
-    isNarrow ? clamp(0.08 * width, 26, 48) : Math.min(0.3 * width - 140, 0.1 * width),
+    isNarrow ? clamp(0.08 * width, 26, 48) : Math.min(0.3 * width - 140, 0.12 * width),
     limits.arcWidth,
   )
   const gutterWidth = isNarrow
     ? NARROW_BRACKET_WIDTH
-    : Math.min(Math.max(0.225 * width, size.isPresenting === true ? 254 : 214), limits.gutterWidth)
+    : Math.min(Math.max(0.205 * width, size.isPresenting === true ? 254 : 214), limits.gutterWidth)
   const discGap = hasTable ? 4 + variables.length * pitch : isNarrow ? 6 : 16
   const left = arcWidth + 2 * radius + discGap
   const y = top + (isNarrow ? 0 : Math.max(0, room - offsetOf(slots)) / 2)

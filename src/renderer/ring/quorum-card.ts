@@ -77,7 +77,7 @@ export function quorumMarks(context: DrawContext): readonly Mark[] {
   const area = homes.quorum ?? column
   if (area !== undefined && isFeatured(context, 'quorum'))
     // A strip fades in as the ring makes room.
-    return transformMarks(featuredMarks(area, area === column, context), {
+    return transformMarks(featuredMarks(area, column !== undefined, context), {
       ...ORIGIN,
       opacity: area === column || glide.from.homes.quorum !== undefined ? 1 : glide.share,
     })

@@ -19,6 +19,8 @@ export interface StageStyle {
   readonly listsWritesOnly: boolean
   /** Whether the WAL view lists every member's files, and says when the next snapshot is due. */
   readonly listsDisks: boolean
+  /** Whether the WAL view has only what the story features, in large type, and grays what a snapshot covers. */
+  readonly simplifiesWal: boolean
   readonly members: MemberStyle
   readonly bands: BandStyle
   readonly requests: RequestStyle
@@ -157,6 +159,7 @@ function computeStyle(options: StageOptions): StageStyle {
     skipsTransitions: isStill,
     listsWritesOnly,
     listsDisks: isPlayground,
+    simplifiesWal: mode === 'spotlight',
     members: {
       content: hasVariables ? 'variables' : isAboutTimers ? 'timer' : 'entries',
       briefRow: mode === 'outline' ? 'last-entry' : 'write',

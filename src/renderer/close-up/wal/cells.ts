@@ -14,7 +14,14 @@ import {
   ORIGIN,
   type Box,
 } from '../../graphics/geometry.ts'
-import { fadeText, shapeMark, transformMarks, type Mark, type MarkItem } from '../../graphics/mark.ts'
+import {
+  fadeMarks,
+  fadeText,
+  shapeMark,
+  transformMarks,
+  type Mark,
+  type MarkItem,
+} from '../../graphics/mark.ts'
 import { DASH, STROKE } from '../../graphics/measures.ts'
 import { logCellMarks, logCellRadius, type LogCell } from '../../shared/log-cell.ts'
 import { presenceOf, findPhase } from '../../storage/choreography.ts'
@@ -182,7 +189,9 @@ function recordMarks(cell: Cell, size: Box, picture: WalPicture): readonly Mark[
   const [hatch, strike] = [clamp(pose.hatch), clamp(pose.strike)]
   const faded = Math.max(strike, measureFading(cell, picture))
   const filled = measureFill(cell, picture) * (1 - hatch)
+  const gray = shapeMark(`${id}:covered`, boxPath(box, logCellRadius(box)), { fill: 'l1' })
   const marks = [
+    ...(geometry.isSimple ? fadeMarks([gray], measureFading(cell, picture)) : []),
     ...logCellMarks(id, box, { color: colorOf(record, picture), hatch, filled, faded, isSelected, item }),
   ]
   if (strike > 0) {

@@ -28,7 +28,7 @@ export function locateDial({ x, y, height }: Box): Point {
 export function dialMarks(
   piece: LivePiece<'purge' | 'countdown'>,
   { filled, ripple, icon, state, rule }: Dial,
-  { geometry: { font } }: WalPicture,
+  { geometry: { font, labelSize } }: WalPicture,
 ): readonly Mark[] {
   const { id, kind, pose } = piece
   const radius = pose.height / 2 - 3
@@ -36,7 +36,7 @@ export function dialMarks(
   const headline = factLabel(`${id}:state`, state, room - (kind === 'purge' ? SKIP_WIDTH : 0), {
     x,
     y: -3,
-    size: font.body,
+    size: labelSize > font.small ? font.title : font.body,
     weight: WEIGHT.bold,
     fill: 'i1',
   })
@@ -49,7 +49,7 @@ export function dialMarks(
     shapeMark(`${id}:ripple`, circlePath(radius), { stroke: 'i1', scale: 1 + ripple, opacity: 1 - ripple }),
     ...transformMarks(icon, { x: 0, y: 0, scale: radius / 22 }),
     ...headline,
-    ...factLabel(`${id}:rule`, rule, room, { x, y: font.small + 2, size: font.small, fill: 'i2' }),
+    ...factLabel(`${id}:rule`, rule, room, { x, y: labelSize + 2, size: labelSize, fill: 'i2' }),
   ]
   return transformMarks(marks, { ...locateDial(pose), opacity: presenceOf(piece) })
 }

@@ -9,7 +9,7 @@ import { fadeMarks, shapeMark, textMark, transformMarks, type Mark } from '../..
 import { DASH, RADIUS, STROKE, WEIGHT } from '../../graphics/measures.ts'
 import { BASELINE_EMS, estimateTextWidth } from '../../graphics/text-width.ts'
 import { TEXT_MARGIN } from '../../layout/close-up-layout.ts'
-import { factLabel, fallMarks } from '../../storage/piece-marks.ts'
+import { factLabel, fallMarks, formatSize } from '../../storage/piece-marks.ts'
 import { describeInWords, walCellTextMarks } from './cell-text.ts'
 import { fileCellMarks } from './cells.ts'
 import { locateDial } from './dial.ts'
@@ -28,11 +28,13 @@ const [SLIDE_PX, BINNED_WIDTH] = [80, 24]
 export const NAME = { indent: 2, rise: 7, gap: 8 }
 /** The room that a whole name leaves for its file's state, in multiples of the font size. */
 const STATE_EMS = 8
+/** The room for a file's size before its gauge, in multiples of the font size. */
+const BYTES_EMS = 4
 
 /** Returns a file's name: whole if the file is open and that fits beside its state, and otherwise without the leading zeros. */
 function chooseName({ segment, uncounted, pose }: File, { geometry, all }: WalPicture): string {
   const { name } = segment
-  const room = pose.width - STATE_EMS * geometry.font.small
+  const room = pose.width - STATE_EMS * geometry.labelSize
   // The db's marker needs the line of the names.
   if (
     pose.open > 0.5 &&
@@ -138,7 +140,7 @@ function stateMarks(file: File, picture: WalPicture): readonly Mark[] {
   const { id, pose } = file
   const { context, view, geometry } = picture
   const { t } = context
-  const [x, y, size] = [pose.x + pose.width - NAME.indent, pose.y - NAME.rise, geometry.font.small]
+  const [x, y, size] = [pose.x + pose.width - NAME.indent, pose.y - NAME.rise, geometry.labelSize]
   const room = x - measureNameEnd(file, picture) - NAME.gap
   const style = { x, y, size, fill: 'i2', anchor: 'end' } as const
   if (pose.open <= 0.5) {
@@ -149,7 +151,9 @@ function stateMarks(file: File, picture: WalPicture): readonly Mark[] {
     })
     const isNeeded = picture.all('purge').length > 0 && pose.released <= 0.5
     const fate = pose.released > 0.5 ? [t('fileReleased')] : isNeeded ? [t('fileNeeded')] : []
-    const label = factLabel(`${id}:state`, [...fate, t('closed')], room - size, {
+    const isLast = geometry.isSimple && geometry.gaugeHeight > 0 && view.wal.segments.at(-2) === file.segment
+    const bytes = isLast && pose.bytes >= view.wal.segmentBytes ? [t('closedAt', file.segment)] : []
+    const label = factLabel(`${id}:state`, [...fate, ...bytes, t('closed')], room - size, {
       ...style,
       x: x - 1.1 * size,
     })
@@ -165,7 +169,7 @@ function stateMarks(file: File, picture: WalPicture): readonly Mark[] {
     ? [t('fsyncOff')]
     : isSyncing
       ? [t('syncing'), 'fsync']
-      : [t('openBytes', { bytes: Math.round(pose.bytes) }), t('open')]
+      : [...(geometry.isSimple ? [] : [t('openBytes', { bytes: Math.round(pose.bytes) })]), t('open')]
   const fill = view.ignoresFsync ? 'bad' : 'i2'
   return factLabel(`${id}:state`, texts, room, { ...style, fill, opacity: 2 * pose.open - 1 })
 }
@@ -179,9 +183,12 @@ function padlockMarks(id: string): readonly Mark[] {
 
 /** Draws the open file's bytes as a gauge, which ends at the handle of the size limit. */
 function gaugeMarks({ id, pose, segment }: File, { context, view, geometry }: WalPicture): readonly Mark[] {
-  const { padding, gaugeHeight, font } = geometry
-  const [size, limit] = [font.small, view.wal.segmentBytes]
-  const [left, right] = [pose.x + padding + 3, pose.x + pose.width - padding]
+  const { padding, gaugeHeight, labelSize: size, isSimple } = geometry
+  if (gaugeHeight === 0) return []
+  const limit = view.wal.segmentBytes
+  const hasBytes = isSimple && gaugeHeight > size && pose.width >= MIN_GAUGE_WIDTH.labeled + BYTES_EMS * size
+  const [start, right] = [pose.x + padding + 3, pose.x + pose.width - padding]
+  const left = start + (hasBytes ? BYTES_EMS * size : 0)
   const y = pose.y + pose.height - (gaugeHeight + padding) / 2
   const isFull = pose.bytes >= limit && segment.state !== 'open'
   const label = context.t(
@@ -195,7 +202,9 @@ function gaugeMarks({ id, pose, segment }: File, { context, view, geometry }: Wa
   const end = handle.x - 3
   const toX = scaleLinear([0, limit], [left, end]).clamp(true)
   const line = { width: Math.ceil(gaugeHeight / 3.5), round: true }
+  const bytes = { x: start, y: y + BASELINE_EMS * size, size, weight: WEIGHT.bold, anchor: 'start' } as const
   const gauge = [
+    ...(hasBytes ? [textMark(`${id}:size`, formatSize(Math.round(pose.bytes)), bytes)] : []),
     shapeMark(`${id}:gauge`, `M${left} ${y}H${end}`, { ...line, stroke: 'l1' }),
     shapeMark(`${id}:bytes`, `M${left} ${y}H${toX(pose.bytes)}`, { ...line, stroke: 'i1' }),
   ]

@@ -77,7 +77,7 @@ export const layoutWal = memoizeLayout((view: StorageView, geometry: WalGeometry
     ...logPieces(view, regions, geometry),
     ...dbPieces(view, regions, geometry),
     ...part('bracket', hasBracket(view, geometry)),
-    ...part('dbMarker', restart === 'recent' || geometry.featured.dbMarker),
+    ...part('dbMarker', (restart === 'recent' && !geometry.isSimple) || geometry.featured.dbMarker),
     marker('snapshot', snapshot),
     marker('durable', wal.replayEnd ?? snapshot),
     marker('db', db?.consistentIndex ?? 0),
@@ -135,7 +135,7 @@ function filePieces({ wal }: StorageView, regions: WalRegions, geometry: WalGeom
   const purge = {
     ...box,
     opacity: 1,
-    y: Math.min(top + height + PURGE_GAP, room.y + room.height),
+    y: regions.isPurgeAbove ? box.y : Math.min(top + height + PURGE_GAP, room.y + room.height),
     height: purgeHeight,
     count: purgeable,
   }

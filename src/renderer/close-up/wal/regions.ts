@@ -13,12 +13,16 @@ export interface WalFrame {
   readonly logHome: Box | null
   /** Whether the snapshot's flag is its file's name, and a line says how many writes cause the next. */
   readonly namesSnapshot: boolean
+  /** Whether it has only the parts that are featured, in large type. */
+  readonly isSimple: boolean
   readonly featured: { readonly replay: boolean; readonly purge: boolean; readonly dbMarker: boolean }
 }
 
 /** The measures of the WAL in a frame, whatever it holds. Lengths are in stage pixels. */
 export interface WalGeometry extends WalFrame, FlowMeasures {
   readonly font: PanelFontSizes
+  /** The font size of a file's state and of its gauge. */
+  readonly labelSize: number
   /** The heights of the name above a file, of the open file's gauge, and of the bracket and its label below. */
   readonly nameHeight: number
   readonly gaugeHeight: number
@@ -38,6 +42,7 @@ export interface WalRegions {
   readonly files: Box
   readonly maxRows: number
   readonly purgeHeight: number
+  readonly isPurgeAbove: boolean
   /** The height of the line below the last row, which decodes the snapshot's name. */
   readonly noteHeight: number
   /** The countdown to the next snapshot above the files, and the db below them. */
@@ -68,10 +73,12 @@ export function measureWal(frame: WalFrame, font: PanelFontSizes, spared: number
   const widthOf = (chars: number, size: number): number =>
     Math.ceil(chars * MONO_CHAR_EMS * size) + 2 * TEXT_MARGIN
   const padding = isWide ? 8 : 4
-  const [nameHeight, gaugeHeight, bracketHeight] = [font.small + 8, font.small + 12, font.body + 20]
+  const isLarge = hasOneLine && height >= LARGE.height && frame.logHome === null
+  const labelSize = frame.isSimple && isLarge ? font.body + 1 : font.small
+  const [nameHeight, gaugeHeight, bracketHeight] = [labelSize + 8, labelSize + 12, font.body + 20]
+  const hasGauge = !frame.isSimple || !Object.values(frame.featured).includes(true)
   const spare = height - nameHeight - 2 * padding
   const [cellGap, fileGap] = isWide ? [6, 14] : [3, 8]
-  const isLarge = hasOneLine && height >= LARGE.height && frame.logHome === null
   // Two files then fill a row.
   const shared = (width - fileGap - 4 * padding + 2 * cellGap) / LARGE.cellsPerRow - cellGap
   const cellWidth = isLarge
@@ -80,6 +87,7 @@ export function measureWal(frame: WalFrame, font: PanelFontSizes, spared: number
   return {
     ...frame,
     isLarge,
+    labelSize,
     font,
     width,
     cellWidth,
@@ -91,7 +99,11 @@ export function measureWal(frame: WalFrame, font: PanelFontSizes, spared: number
     fileGap,
     nameCharWidth: MONO_CHAR_EMS * font.small,
     nameHeight,
-    gaugeHeight: spare >= 0.75 * CELL_HEIGHT.labeled + gaugeHeight + bracketHeight ? gaugeHeight : THIN_GAUGE,
+    gaugeHeight: !hasGauge
+      ? 0
+      : spare >= 0.75 * CELL_HEIGHT.labeled + gaugeHeight + bracketHeight
+        ? gaugeHeight
+        : THIN_GAUGE,
     bracketHeight: spare >= CELL_HEIGHT.least + THIN_GAUGE + bracketHeight ? bracketHeight : 0,
     spared,
   }
@@ -144,10 +156,13 @@ export function divideWal(view: StorageView, geometry: WalGeometry): WalRegions 
   const dbRoom = purge + DB_HEIGHT + 2 * PART_GAP
   const hasDb =
     featured.dbMarker && !hasMemory && left - purgeHeight - dbRoom >= measureFiles(1, CELL_HEIGHT.large)
+  const isPurgeAbove = geometry.isSimple && !hasMemory && !hasDb
+  const gap = isPurgeAbove && hasPurge && isLarge ? PART_GAP : 0
+  const purgeRoom = isPurgeAbove ? purgeHeight + gap : 0
   const files = {
     ...box,
-    y: box.y + box.height - left + (hasDb ? purge + PART_GAP : 0),
-    height: left - purgeHeight - (hasDb ? dbRoom : 0),
+    y: box.y + box.height - left + (hasDb ? purge + PART_GAP : 0) + purgeRoom,
+    height: left - purgeHeight - gap - (hasDb ? dbRoom : 0),
   }
   // On a phone, only the setup has room beside the open file.
   const needsTwoRows =
@@ -166,6 +181,7 @@ export function divideWal(view: StorageView, geometry: WalGeometry): WalRegions 
     files,
     maxRows: (isLarge || needsTwoRows) && files.height - noteHeight >= twoRows ? 2 : 1,
     purgeHeight,
+    isPurgeAbove,
     noteHeight,
     countdown: hasDb ? { ...box, height: purge } : null,
     db: hasDb ? { ...box, y: box.y + box.height - DB_HEIGHT - PART_GAP / 2, height: DB_HEIGHT } : null,

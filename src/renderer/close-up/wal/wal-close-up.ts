@@ -35,6 +35,7 @@ export function walCloseUpMarks(input: CloseUpInput): readonly Mark[] {
     box: area,
     logHome: null,
     namesSnapshot: context.style.listsDisks,
+    isSimple: context.style.simplifiesWal,
     featured,
   })
   return [
@@ -50,7 +51,9 @@ export function walCloseUpMarks(input: CloseUpInput): readonly Mark[] {
 /** Draws only the Raft log's cells and the WAL's files, for a picture that has its own headings. */
 export function logAndWalMarks(input: CloseUpInput, log: Box, files: Box): readonly Mark[] {
   const featured = { replay: false, purge: false, dbMarker: false }
-  return pictureMarks(composeWalPicture(input, { box: files, logHome: log, namesSnapshot: false, featured }))
+  return pictureMarks(
+    composeWalPicture(input, { box: files, logHome: log, namesSnapshot: false, isSimple: false, featured }),
+  )
 }
 
 function pictureMarks(picture: WalPicture): readonly Mark[] {

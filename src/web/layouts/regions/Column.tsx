@@ -1,11 +1,10 @@
 import { type CSSProperties, useState } from 'react'
 
-import { PAGE_COLUMN, QUORUM_PLACE } from '../../../renderer/layout/homes.ts'
+import { PAGE_COLUMN } from '../../../renderer/layout/homes.ts'
 import { useCapabilities, useIsLive } from '../../session/session-context.tsx'
 import { ActivityList } from '../../ui/activities/ActivityList.tsx'
 import { WhyCard } from '../../ui/explain/WhyCard.tsx'
 import { FeatureSlot } from '../../ui/shared/FeatureSlot.tsx'
-import { useEmphasis } from '../../ui/shared/use-emphasis.ts'
 import { useWhyCard } from '../../ui/shared/why-context.tsx'
 import { DemoSteps } from '../../ui/show-me/DemoSteps.tsx'
 import { ShowMe } from '../../ui/show-me/ShowMe.tsx'
@@ -23,15 +22,12 @@ export function Column() {
   const isLive = useIsLive()
   // A pointer that only rests here after its click is not reaching for anything.
   const [isReached, setReached] = useState(false)
-  const height = useEmphasis().parts.includes('quorum')
-    ? `clamp(${PAGE_COLUMN.cardHeight}px, 100% - ${QUORUM_PLACE.rest}px, ${QUORUM_PLACE.maxHeight}px)`
-    : `${PAGE_COLUMN.cardHeight}px`
   const card = hasWhyCard ? <WhyCard /> : selection && <SelectionCard selection={selection} />
   return (
     <>
       <div
         className={styles.top}
-        style={{ '--height': height } as CSSProperties}
+        style={{ '--height': `${PAGE_COLUMN.cardHeight}px` } as CSSProperties}
         data-stays={isReached || hasWhyCard || undefined}
         data-card={hasWhyCard ? 'why' : card === null ? undefined : 'selection'}
         onPointerMove={() => setReached(true)}
