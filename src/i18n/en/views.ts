@@ -118,7 +118,7 @@ export const selectionCard = {
     titles: { wal: 'WAL segment', snap: 'Snapshot file', 'snap-db': 'Received db', db: 'db file' },
     purposes: {
       wal: 'It holds log entries and votes, in the order written. Once it is full, etcd opens the next one.',
-      snap: 'A bookmark: the keys are in the db, and a restart replays only later entries. etcd takes one whenever enough writes have been applied (--snapshot-count).',
+      snap: 'A bookmark: the keys are in the db, and a restart replays only later entries. A member takes one after enough writes (--snapshot-count), or gets the leader’s to catch up.',
       'snap-db': 'The leader’s db, sent with a snapshot. It is about to replace this member’s own.',
       db: 'It holds every key and revision that has not been compacted. Its name never changes.',
     },

@@ -15,7 +15,7 @@ export const selectionCard: Catalog<'selectionCard'> = {
     titles: { wal: '段', snap: '快照文件', 'snap-db': '收到的 db', db: 'db 文件' },
     purposes: {
       wal: '它按写入顺序保存日志条目和投票。写满之后，etcd 会新建下一段。',
-      snap: '它只是一枚书签：键都在 db 里，重启只重放它之后的条目。每应用足够多的写入，etcd 就生成一个快照（--snapshot-count）。',
+      snap: '它只是一枚书签：键都在 db 里，重启只重放它之后的条目。成员应用了足够多的写入就生成一个（--snapshot-count），追赶进度时也会收到领导者的快照。',
       'snap-db': '随快照发来的领导者的 db，即将替换这个成员自己的 db。',
       db: '它保存所有键，以及尚未压缩的修订号。它的名字不会变。',
     },

@@ -50,7 +50,7 @@ test.each<[CloseUp, RegExp, string]>([
   ['inside', /^index:\d:0$/, '3 pet | 4 city | 5 pet | 6 pet | 7 big | 8 big'],
   ['inside', /^db:[4-6]:0$/, '4 city=lima | 5 del pet | 6 pet=dog'],
   ['inside', /^inside:(log|index|wal|db)$/, 'Raft log | Key index | WAL | db'],
-  ['wal', /:entry:\d+:\d$/, '8 | 9 | 10 | 11 | 12'],
+  ['wal', /:entry:\d+:\d$/, '5 | 6 | 7 | 8 | 9 | 10 | 11 | 12'],
   ['wal', /^wal:(replay|flag:text|timer:state|db:label|memory:title)$/, 'a restart replays 5 entries'],
   ['wal', /^wal:flag$/, '7'],
   ['revisions', /^line:/, 'compacted at 4'],
