@@ -23,7 +23,7 @@ const MAY_IMPORT = {
 /** Layers within a folder, lowest first. A subfolder may import only from lower layers. */
 const LAYERS = {
   etcd: ['pb', 'raft disk lease mvcc backend snap etcdctl', 'wal', 'server', 'datadir'],
-  sim: ['cluster', 'script compare', 'story'],
+  sim: ['cluster', 'script', 'story'],
   renderer: ['graphics', 'layout', 'shared', 'storage passes sequence figures', 'ring logs', 'close-up'],
   web: ['session', 'ui api', 'boot', 'layouts', 'app'],
 }

@@ -22,11 +22,6 @@ declare module '../model/protocol/queries.ts' {
     'check-goal': { request: GoalCheckQuery; response: GoalCheckResult }
     /** Grades a user's run of an exercise. `text` is the exercise's page. */
     'grade-run': { request: { text: string; recording: Recording; until: Pos }; response: ExerciseGrade }
-    /** Finds the time at which two runs diverge. The response is null if they do not by `until`. */
-    'find-divergence': {
-      request: { a: Recording; b: Recording; until: SimMicros }
-      response: SimMicros | null
-    }
     /** Renders a still frame for each step of a played story, for printing. */
     'story-stills': { request: { story: PlayedStory }; response: readonly StillFrame[] }
   }

@@ -38,7 +38,8 @@ const CORE_LOADERS: ChunkLoaders = {
   'story-stills': async () => (await import('./story/story-queries.ts')).handleStoryStills,
   'check-goal': async () => (await import('./story/story-queries.ts')).handleCheckGoal,
   'draft-story': async () => (await import('./draft/draft-story.ts')).handleDraftStory,
-  'find-divergence': async () => (await import('./story/divergence-query.ts')).handleFindDivergence,
+  'what-if': async () => (await import('./what-if/what-if-query.ts')).handleWhatIf,
+  'find-cause': async () => (await import('./what-if/what-if-query.ts')).handleFindCause,
 }
 
 /** Returns the loaders of the core and of the given features. */

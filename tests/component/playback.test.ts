@@ -11,6 +11,7 @@ import {
   clickButton,
   clickTab,
   getNextButton,
+  runLine,
 } from '../support/page/user-actions.ts'
 
 const press = (name: string): ScenarioAction => [name, (page) => clickButton(page, name)]
@@ -23,7 +24,13 @@ const type = (keys: string): ScenarioAction => [keys, (page) => page.user.keyboa
 const repeat = <T>(count: number, ...steps: readonly T[]): T[] =>
   Array.from({ length: count }, () => steps).flat()
 
+const open = (row: RegExp): ScenarioAction => [
+  `Open ${row.source}`,
+  (page) => clickButton(page, row, page.getByRole('region', { name: 'What happened' })),
+]
+
 const WRITE = press('Write a key')
+const ALLOW = press('What if it were allowed?')
 const NEXT: ScenarioAction = [
   'Next, and wait for the step to rest',
   async (page) => {
@@ -80,6 +87,32 @@ const SCENARIOS: Readonly<Record<string, Scenario>> = {
     url: '#members=3&set.workload=0&t=6s',
     steps: [press('Crash n2'), 3, press('Add member'), 9],
   },
+  'what-if-strict-reconfig-check': {
+    url: '#members=3&set.workload=0&t=6s',
+    steps: [press('Crash n2'), 3, press('Add member'), 5, ALLOW, 16],
+  },
+  'what-if-stale-log-vote-check': {
+    steps: [
+      press('Crash n2'),
+      WRITE,
+      6,
+      press('Crash n3: can n2 be elected?'),
+      14,
+      open(/rejected/),
+      ALLOW,
+      14,
+    ],
+  },
+  'what-if-check-quorum': {
+    steps: [
+      ['cut n3 -> n1', (page) => runLine(page, 'cut n3 -> n1')],
+      12,
+      open(/n1 runs for leader/),
+      ALLOW,
+      9,
+    ],
+  },
+  'what-if-first': { steps: [press('Crash n3'), 9, press('What if another had timed out first?'), 9] },
   'remove-member': { steps: [ask('n1', 'Remove'), 9] },
   'replace-member': { steps: [press('Crash n3'), 2, ask('n3', 'Replace'), 24] },
   'transfer-leadership': { steps: [ask('n1', 'Make leader'), 9] },

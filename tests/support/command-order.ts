@@ -101,6 +101,7 @@ const GESTURES = {
   seekElection: (s) => s.seekLandmark('previous', 'election'),
   undo: (s) => s.undo(),
   redo: (s) => s.redo(),
+  whatIf: (s) => s.whatIf({ kind: 'rule-off', rule: 'check-quorum' }),
   load: (s, n) => s.load(createRun(n), START),
   openDemo,
   takeOverDemo: (s, n) => {

@@ -83,6 +83,8 @@ export const newCluster = {
   tooShort: (p: { least: number }) =>
     `The election timeout must be at least five heartbeat intervals: ${p.least} ms or more.`,
   start: 'Start',
+  keepActions: 'Replay my actions',
+  keepActionsHint: 'Plays what you have done on this cluster, and marks what changes. Undo returns.',
   cancel: 'Cancel',
 }
 

@@ -318,3 +318,29 @@ export const activities = {
   pickHint: 'Pick one to watch it slowly.',
   sampled: (p: { n: number }) => `This is a sample of ${p.n}.`,
 }
+
+export const whatIf = {
+  label: 'What if',
+  ruleLink: 'What if it were allowed?',
+  ruleHint: (p: { rule: string }) => `Replays your run without the rule “${p.rule}”`,
+  firstLink: 'What if another had timed out first?',
+  rivals: 'What if another had been first?',
+  firstTitle: (p: { name: string }) => `What if ${p.name} had timed out first?`,
+  ruleTitle: (p: { rule: string }) => `What if the rule “${p.rule}” were off?`,
+  sizeTitle: (p: { n: number }) =>
+    p.n === 1 ? 'What if there were one member?' : `What if there were ${p.n} members?`,
+  releaseTitle: (p: { release: string }) => `What if this were etcd ${p.release}?`,
+  settingsTitle: 'What if the settings were different?',
+  violation: 'An invariant is violated.',
+  'no-quorum': 'The cluster loses its quorum.',
+  'failed-requests': 'Fewer requests succeed.',
+  harmless: 'Nothing bad happens this time.',
+  same: 'Everything ends the same way this time.',
+  back: 'Back to the original',
+  firstDifference: 'First difference.',
+  was: (p: { text: string }) => `Originally: ${p.text}`,
+  isNew: 'Not in the original',
+  isMissing: 'No longer happens',
+  skipped: (p: { reason: string }) => `Skipped: ${p.reason}`,
+  singleMessage: 'It picks a message of the original run.',
+}

@@ -81,6 +81,8 @@ export const newCluster: Catalog<'newCluster'> = {
   notWhole: (p) => `${p.field}：请填 ${p.least} 到 ${p.most} 之间的整数。`,
   tooShort: (p) => `选举超时至少要有五个心跳那么长，也就是不少于 ${p.least} 毫秒。`,
   start: '开始',
+  keepActions: '重放我的操作',
+  keepActionsHint: '在这个集群上重放你做过的操作，并标出变化。撤销即可返回。',
   cancel: '取消',
 }
 

@@ -289,3 +289,28 @@ export const activities: Catalog<'activities'> = {
   pickHint: '选择一个，用慢动作观看。',
   sampled: (p) => `这里抽样列出了 ${p.n} 个。`,
 }
+
+export const whatIf: Catalog<'whatIf'> = {
+  label: '假设',
+  ruleLink: '如果允许了呢？',
+  ruleHint: (p) => `关闭规则“${p.rule}”，重放你的操作`,
+  firstLink: '如果别的成员先超时呢？',
+  rivals: '如果别的成员先超时呢？',
+  firstTitle: (p) => `如果 ${p.name} 先超时呢？`,
+  ruleTitle: (p) => `如果关闭规则“${p.rule}”呢？`,
+  sizeTitle: (p) => `如果有 ${p.n} 个成员呢？`,
+  releaseTitle: (p) => `如果是 etcd ${p.release} 呢？`,
+  settingsTitle: '如果换一组设置呢？',
+  violation: '有不变式被违反了。',
+  'no-quorum': '集群凑不够法定人数。',
+  'failed-requests': '成功的请求变少了。',
+  harmless: '这一次没有出问题。',
+  same: '这一次结果完全一样。',
+  back: '回到原来的运行',
+  firstDifference: '第一处不同。',
+  was: (p) => `原来：${p.text}`,
+  isNew: '原来没有发生',
+  isMissing: '不再发生',
+  skipped: (p) => `已跳过：${p.reason}`,
+  singleMessage: '它针对的是原来那次运行中的一条消息。',
+}

@@ -47,6 +47,8 @@ export interface FollowedEntry {
   readonly isWrite: boolean
   readonly of: Pick<Finding, 'activity' | 'cause'>
   stage: 'appended' | 'committed' | 'learned'
+  /** Set once another leader has appended at its index, so that the index alone no longer identifies it. */
+  readonly isContested?: boolean
 }
 
 export function createRequests(picked: number | null) {
@@ -90,7 +92,9 @@ export function recognizeRequest(state: Requests, event: TraceEvent, fault: Pos 
     case 'committed':
       return recognizeCommit(state, event)
     case 'configured': {
-      const entry = state.entries.find(({ index, isWrite }) => index === event.index && !isWrite)
+      const entry = state.entries.find(
+        ({ index, isWrite, isContested }) => index === event.index && !isWrite && isContested !== true,
+      )
       return { name: event.kind, ...entry?.of }
     }
     default:
@@ -204,13 +208,17 @@ function recognizeAppend(state: Requests, { first, entries }: TraceEventOf<'appe
     if (
       group === undefined ||
       group.isPlanned ||
-      state.entries.some(({ of }) => of.activity === group.activity)
+      state.entries.some(({ of, isContested }) => of.activity === group.activity && isContested !== true)
     )
       return []
     const isWrite = ['put', 'delete', 'txn'].includes(kind)
     return [{ group, index, term, isWrite, of: identify(group), stage: 'appended' }]
   })
-  state.entries = [...state.entries.filter(({ index }) => index < first), ...added].slice(-MAX_ENTRIES)
+  // An entry that a new leader lacks may still commit under a later one, as in Figure 8 of the Raft paper.
+  const kept = state.entries.flatMap((entry) =>
+    entry.index < first ? entry : entry.stage === 'appended' ? { ...entry, isContested: true } : [],
+  )
+  state.entries = [...kept, ...added].slice(-MAX_ENTRIES)
   return added[0]?.group.sent === 1 ? { name: 'appended', ...added[0].of } : null
 }
 

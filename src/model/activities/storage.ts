@@ -70,8 +70,12 @@ function recognizeChange(
     last: number,
   ): Finding | null => {
     const entry = followed.findLast(
-      ({ index, term, isWrite }) =>
-        isWrite && index >= first && index <= last && (event.kind !== 'applied' || term === event.term),
+      ({ index, term, isWrite, isContested }) =>
+        isWrite &&
+        isContested !== true &&
+        index >= first &&
+        index <= last &&
+        (event.kind !== 'applied' || term === event.term),
     )
     if (entry !== undefined) expect(next, entry)
     return entry ? { name, ...entry.of } : null

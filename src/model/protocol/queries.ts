@@ -1,10 +1,11 @@
 import type { RequestOf } from '../../base/request-client.ts'
-import type { Pos } from '../position.ts'
+import type { Pos, SimMicros } from '../position.ts'
 import type { PanelQuery, PanelResponse } from '../panels/panel.ts'
 import type { Result } from '../../base/result.ts'
 import type { DataDirProblem } from '../recording/data-dirs.ts'
 import type { Name } from '../name.ts'
 import type { Recording } from '../recording/recording.ts'
+import type { WhatIfQuery, WhatIfReport } from '../what-if.ts'
 import type { ClusterConfig } from '../recording/config.ts'
 
 /**
@@ -24,6 +25,10 @@ export interface WorkerQueries {
     request: { recording: Recording; script: string }
     response: { recording: Recording; end: Pos; results: readonly ScriptLineOutput[] }
   }
+  /** Plays the actions of a run with one thing changed, and compares the two. */
+  'what-if': { request: WhatIfQuery; response: WhatIfReport }
+  /** Finds when a run first differs from one with every safety rule on. The response is null if it does not by `until`. */
+  'find-cause': { request: { recording: Recording; until: SimMicros }; response: SimMicros | null }
   /** Builds a cluster from real files. They may be malicious, so the page sends this to a worker of its own. */
   'open-files': { request: { files: readonly UserFile[] }; response: OpenFilesResponse }
 }

@@ -10,13 +10,13 @@ import type { JumpToEventKind, RequestSpan } from '../../../model/protocol/messa
 import type { LineOutput } from '../../../model/protocol/queries.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
 import type { StorageAction } from '../../../model/steps/plan.ts'
+import type { WhatIfChange } from '../../../model/what-if.ts'
 import type { PlaybackSpeed } from '../../../playback/playhead.ts'
 import type { StoryUrlRef } from '../../../story/story-ref.ts'
-import type { IdentifiedRun } from '../work/kept-run.ts'
 import type { Route } from '../pages/route.ts'
 import type { LoadRecordingOptions } from '../run/run-manager.ts'
 import type { StepMachineEvent } from '../steps/step-machine.ts'
-import type { AppState } from '../store/app-state.ts'
+import type { IdentifiedRun, AppState } from '../store/app-state.ts'
 import type { StoryMachineEvent } from '../story/story-machine.ts'
 import type { Command, Dispatch, Sender } from './command.ts'
 import { toFailedOutput } from './run-handlers.ts'
@@ -132,6 +132,8 @@ export interface CommandMethods {
   returnToRun(run?: IdentifiedRun): void
   /** Plays a new run in the playground from `at`, as a new history entry. Resolves when the run is shown. */
   startRun(recording: Recording, at?: Pos): Promise<void>
+  /** Plays the actions of the playground's run again, with one thing changed. *Undo* returns to the original. */
+  whatIf(change: WhatIfChange): Promise<void>
   /** Starts over with the current seed and settings, or with the default run after a private run. Back undoes it. */
   resetRun(): Promise<void>
 }
@@ -197,6 +199,7 @@ export function createCommandMethods(store: StoreApi<AppState>, dispatch: Dispat
     closeStory: (to) => post({ type: 'closeStory', to }),
     returnToRun: (run) => post({ type: 'returnToRun', run }),
     startRun: (recording, at) => send({ type: 'startRun', recording, at }),
+    whatIf: (change) => send({ type: 'whatIf', change }),
     resetRun: () => send({ type: 'resetRun' }),
   }
 }

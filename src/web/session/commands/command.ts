@@ -9,14 +9,14 @@ import type { JumpToEventKind, RequestSpan } from '../../../model/protocol/messa
 import type { LineOutput, ScriptLineOutput } from '../../../model/protocol/queries.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
 import type { PlanGoal } from '../../../model/steps/plan.ts'
+import type { WhatIfChange } from '../../../model/what-if.ts'
 import type { PlaybackSpeed } from '../../../playback/playhead.ts'
 import type { StoryUrlRef } from '../../../story/story-ref.ts'
 import type { Route } from '../pages/route.ts'
 import type { LiveMove, LoadRecordingOptions } from '../run/run-manager.ts'
 import type { StepMachineEvent } from '../steps/step-machine.ts'
-import type { ClientFormFields, Notice, UiViewState } from '../store/app-state.ts'
+import type { IdentifiedRun, ClientFormFields, Notice, UiViewState } from '../store/app-state.ts'
 import type { StoryMachineEvent } from '../story/story-machine.ts'
-import type { IdentifiedRun } from '../work/kept-run.ts'
 import type { UrlDestination } from '../url/url-destination.ts'
 import {
   type CloseUp,
@@ -50,6 +50,7 @@ interface CommandFields {
     script?: string | undefined
   }
   startRun: { recording: Recording; at?: Pos | undefined }
+  whatIf: { change: WhatIfChange }
   resetRun: object
   restart: object
 
@@ -130,6 +131,7 @@ export const COMMAND_EFFECTS: Readonly<
   redo: 'change',
   load: 'change',
   startRun: 'change',
+  whatIf: 'change',
   resetRun: 'change',
   restart: 'worker',
   step: 'move',

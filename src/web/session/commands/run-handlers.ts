@@ -97,8 +97,12 @@ export function createRunHandlers(parts: SessionParts, first: FirstRun) {
       return act(input.value)
     },
     runLine,
-    undo: async () =>
-      void run.reportIfError(await run.request({ kind: 'undo', at: frames.currentPos(), input: null })),
+    undo: async () => {
+      const { run: shown, kept } = store.getState()
+      if (!shown.undoable && kept.whatIf !== undefined)
+        await parts.commands.perform({ type: 'returnToRun', run: kept.whatIf.original })
+      else run.reportIfError(await run.request({ kind: 'undo', at: frames.currentPos(), input: null }))
+    },
     redo: async () => void run.reportIfError(await run.request({ kind: 'redo' })),
     load: async ({ recording, at, options, script }): Promise<CommandOutcome> => {
       if (script === undefined) return run.load(recording, at, options).then(() => ({}))

@@ -8,7 +8,7 @@ import { withNormalTimeouts } from '../../../model/recording/config.ts'
 import { findTakeOver, type Recording } from '../../../model/recording/recording.ts'
 import { FULL_DETAIL_LEVEL } from '../../../model/frames/layers.ts'
 import { LEARN_ROUTE, PLAYGROUND_ROUTE, type Route } from './route.ts'
-import { type RunOrigin, type UiViewState, isRunPrivate } from '../store/app-state.ts'
+import { type IdentifiedRun, type RunOrigin, type UiViewState, isRunPrivate } from '../store/app-state.ts'
 import { bringsOwnRun, routeToStoryPage, type PageSpec, getPage, isDemoRoute } from './pages.ts'
 import type { SessionParts } from '../session-parts.ts'
 import type { CommandHandlers } from '../commands/command.ts'
@@ -16,7 +16,8 @@ import { CLUSTER_VIEW } from '../../../model/view.ts'
 import { readCapabilities } from '../capabilities.ts'
 import { createTakeOverCommand } from '../story/take-over.ts'
 import { changeView } from '../store/change-view.ts'
-import { createKeptRun, type IdentifiedRun, identify } from '../work/kept-run.ts'
+import { createKeptRun, identify } from '../work/kept-run.ts'
+import { createWhatIfRun, formatWhatIfTitle } from '../work/what-if.ts'
 import type { RunKeeper } from '../work/run-keeper.ts'
 
 /** The screen from which the user opened a story. */
@@ -221,6 +222,18 @@ export function createPageNavigator(parts: SessionParts, keeper: RunKeeper, leav
       return showKeptRun(
         run ?? keeper.findOwn() ?? keeper.findLast((from) => from === 'new' || from === 'link'),
       )
+    },
+    whatIf: async ({ change }) => {
+      const next = await createWhatIfRun(parts, keeper, change)
+      const { whatIf, isPlaying } = next?.value ?? {}
+      if (next === null || whatIf?.report === undefined) return
+      keeper.setAside()
+      showPage(PLAYGROUND_ROUTE, 'new-run')
+      modes.send({ type: isPlaying === true ? 'PLAY' : 'PAUSE' })
+      await keeper.open(next)
+      const { lang } = store.getState().view
+      if (store.getState().kept.id === next.id)
+        notices.show('info', formatWhatIfTitle(whatIf, whatIf.report, lang), { isCaption: true })
     },
     startRun: ({ recording, at }) => startRun('own', recording, at ?? null),
     resetRun: async () => {

@@ -18,6 +18,7 @@ import type { StorageStep } from '../../../model/frames/storage.ts'
 import type { InsideOptions, LogsOptions, Slash } from '../../../renderer/shared/input.ts'
 import type { StoryBookmark } from './progress.ts'
 import type { PlaybackSpeed, PlaybackPace } from '../../../playback/playhead.ts'
+import type { WhatIfChange, WhatIfReport } from '../../../model/what-if.ts'
 import type { PlaygroundView, View } from '../../../model/view.ts'
 
 /**
@@ -37,7 +38,12 @@ export interface AppState {
   /** Whether the router is still loading the story or the run that the URL names. */
   readonly isOpeningUrl: boolean
   /** Which of the runs that `RunKeeper` keeps is on screen, and whether the reader has one of their own. */
-  readonly kept: { readonly id: string; readonly origin: RunOrigin; readonly hasOwnRun: boolean }
+  readonly kept: {
+    readonly id: string
+    readonly origin: RunOrigin
+    readonly hasOwnRun: boolean
+    readonly whatIf?: KeptWhatIf | undefined
+  }
   /** The error or info notice currently shown, or null. */
   readonly notice: Notice | null
 }
@@ -53,6 +59,33 @@ export interface AppState {
  */
 export const RUN_ORIGINS = ['own', 'new', 'link', 'demo', 'story', 'page'] as const
 export type RunOrigin = (typeof RUN_ORIGINS)[number]
+
+/** A run with everything that the reader would miss: its undo and redo history, and how far it has played. */
+export interface KeptRun extends Pick<RunState, 'userActions' | 'branches' | 'seenTo' | 'leftRuns'> {
+  readonly origin: RunOrigin
+  readonly recording: Recording
+  /** The playhead, including its phase, or null for the start. */
+  readonly at: Pos | null
+  readonly isPlaying: boolean
+  /** Set if it has the actions of another run, with one thing changed. */
+  readonly whatIf?: KeptWhatIf | undefined
+  /** How it was shown. This lasts until a reload, after which the URL has the view. */
+  readonly screen?: Pick<AppState, 'view' | 'playback'> & Pick<RunState, 'lastAction'>
+}
+
+export interface KeptWhatIf {
+  /** The run that *Undo* returns to. */
+  readonly original: IdentifiedRun
+  readonly change: WhatIfChange
+  /** It is not stored, but computed again. */
+  readonly report?: WhatIfReport | undefined
+}
+
+/** A run with its ID in this tab. */
+export interface IdentifiedRun {
+  readonly id: string
+  readonly value: KeptRun
+}
 
 export interface RunState {
   /** Whether the run is live (see `LiveRunSource`), even before its source has connected. It never changes. */

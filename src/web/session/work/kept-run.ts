@@ -6,22 +6,8 @@ import { NO_BRANCHES } from '../../../model/protocol/messages.ts'
 import { DEFAULT_RECORDING, hasSameSetup } from '../../../model/recording/default-recordings.ts'
 import { parseRecording } from '../../../model/recording/recording-parse.ts'
 import { type Recording, recordingToJson } from '../../../model/recording/recording.ts'
-import { type AppState, RUN_ORIGINS, type RunOrigin, type RunState } from '../store/app-state.ts'
-import { createWorkId, type Saved, type WorkKind } from './work-store.ts'
-
-/** A run with everything that the reader would miss: its undo and redo history, and how far it has played. */
-export interface KeptRun extends Pick<RunState, 'userActions' | 'branches' | 'seenTo' | 'leftRuns'> {
-  readonly origin: RunOrigin
-  readonly recording: Recording
-  /** The playhead, including its phase, or null for the start. */
-  readonly at: Pos | null
-  readonly isPlaying: boolean
-  /** How it was shown. This lasts until a reload, after which the URL has the view. */
-  readonly screen?: Pick<AppState, 'view' | 'playback'> & Pick<RunState, 'lastAction'>
-}
-
-/** A run with its ID in this tab. */
-export type IdentifiedRun = Pick<Saved<KeptRun>, 'id' | 'value'>
+import { type IdentifiedRun, type KeptRun, RUN_ORIGINS, type RunOrigin } from '../store/app-state.ts'
+import { createWorkId, type WorkKind } from './work-store.ts'
 
 export function identify(value: KeptRun): IdentifiedRun {
   return { id: createWorkId(), value }
@@ -38,8 +24,12 @@ export function createKeptRun(
 }
 
 /** Returns whether a run has something to undo or redo. */
-export function hasActions({ userActions, branches }: Pick<KeptRun, 'userActions' | 'branches'>): boolean {
-  return userActions.length > 0 || branches.redo.length > 0
+export function hasActions({
+  userActions,
+  branches,
+  whatIf,
+}: Pick<KeptRun, 'userActions' | 'branches' | 'whatIf'>): boolean {
+  return whatIf !== undefined || userActions.length > 0 || branches.redo.length > 0
 }
 
 /** Returns whether a run comes from opened files. See `isRunPrivate`. */
@@ -61,6 +51,12 @@ const STORED_RUN = v.object({
   seenTo: v.number(),
   leftRuns: v.array(v.object({ checksum: v.number(), seenTo: v.number() })),
   userActions: v.array(UNDO_POINT),
+  whatIf: v.optional(
+    v.object({
+      original: v.object({ id: v.string(), value: v.unknown() }),
+      change: v.looseObject({ kind: v.picklist(['setup', 'rule-off', 'first']) }),
+    }),
+  ),
   branches: v.object({
     patches: v.array(
       v.looseObject({
@@ -88,6 +84,7 @@ export const RUNS: WorkKind<KeptRun> = {
     return hasSameSetup(run.recording, DEFAULT_RECORDING) ? 'tab' : 'browser'
   },
   groupOf: (run) => {
+    if (run.whatIf !== undefined) return 'what-if'
     const count = run.userActions.length + run.branches.redo.length
     const size = count === 0 ? 'untouched' : count <= FEW_ACTIONS ? 'tried' : 'worked on'
     return run.origin === 'page' ? 'page' : `${run.origin === 'own' ? 'own' : 'other'}, ${size}`
@@ -100,12 +97,28 @@ export const RUNS: WorkKind<KeptRun> = {
     startsWith(recording.inputs, older.recording.inputs) &&
     startsWith(recording.typed ?? [], older.recording.typed ?? []) &&
     (older.branches.patches.length === 0 || deepEqual(branches, older.branches)),
-  toJson: (run) => ({ ...run, recording: recordingToJson(run.recording), screen: undefined }),
-  parse: (json) => {
-    const stored = v.safeParse(STORED_RUN, json)
-    const recording = stored.success ? parseRecording(stored.output.recording) : null
-    return recording?.ok === true ? { ...(stored.output as KeptRun), recording: recording.value } : null
-  },
+  toJson: keptRunToJson,
+  parse: parseKeptRun,
+}
+
+function keptRunToJson({ whatIf, ...run }: KeptRun): unknown {
+  const original = whatIf && { ...whatIf.original, value: keptRunToJson(whatIf.original.value) }
+  return {
+    ...run,
+    recording: recordingToJson(run.recording),
+    screen: undefined,
+    whatIf: whatIf && { original, change: whatIf.change },
+  }
+}
+
+function parseKeptRun(json: unknown): KeptRun | null {
+  const stored = v.safeParse(STORED_RUN, json)
+  const recording = stored.success ? parseRecording(stored.output.recording) : null
+  if (recording?.ok !== true) return null
+  const { whatIf, ...run } = stored.output as KeptRun
+  const value = whatIf === undefined ? null : parseKeptRun(whatIf.original.value)
+  const original = whatIf && value && { whatIf: { ...whatIf, original: { ...whatIf.original, value } } }
+  return { ...run, recording: recording.value, ...original }
 }
 
 function startsWith(list: readonly unknown[], start: readonly unknown[]): boolean {

@@ -1,24 +1,27 @@
 import { deepEqual } from '../../../base/deep-equal.ts'
 import { instantOf } from '../../../model/playhead-time.ts'
-import { DEFAULT_RECORDING, PLAYGROUND_START_POS } from '../../../model/recording/default-recordings.ts'
+import {
+  DEFAULT_RECORDING,
+  hasSameSetup,
+  PLAYGROUND_START_POS,
+} from '../../../model/recording/default-recordings.ts'
 import { isPlayingOrHidden } from '../modes/modes.ts'
 import { bringsOwnRun } from '../pages/pages.ts'
 import type { LoadRecordingOptions } from '../run/run-manager.ts'
 import type { SessionParts } from '../session-parts.ts'
-import type { AppState, RunOrigin, UiViewState } from '../store/app-state.ts'
+import type {
+  IdentifiedRun,
+  KeptRun,
+  KeptWhatIf,
+  AppState,
+  RunOrigin,
+  UiViewState,
+} from '../store/app-state.ts'
 import { changeView } from '../store/change-view.ts'
 import { DEFAULT_VIEW_STATE } from '../store/initial-state.ts'
 import type { UrlDestination } from '../url/url-destination.ts'
 import { pickUrlSettings } from '../url/url-keys.ts'
-import {
-  createKeptRun,
-  hasActions,
-  type IdentifiedRun,
-  identify,
-  isKeptRunPrivate,
-  type KeptRun,
-  RUNS,
-} from './kept-run.ts'
+import { createKeptRun, hasActions, identify, isKeptRunPrivate, RUNS } from './kept-run.ts'
 import { createWorkId, type Saved, WorkStore } from './work-store.ts'
 
 /** The milliseconds after which a moved playhead is saved. An action is saved at once. */
@@ -134,7 +137,13 @@ export class RunKeeper {
     const isClaimed =
       hasActions(value) && (kept.origin === 'new' || (kept.origin === 'link' && !kept.hasOwnRun))
     this.runs.save(kept.id, isClaimed ? { ...value, origin: 'own' } : value)
-    if (isClaimed) this.name(kept.id, 'own')
+    if (isClaimed) this.name(kept.id, 'own', value.whatIf)
+  }
+
+  /** Returns the run on screen as it is now, or null if none has loaded. */
+  captureShown(): IdentifiedRun | null {
+    const value = this.capture()
+    return value && { id: this.parts.store.getState().kept.id, value }
   }
 
   /** Returns the run that this tab's playground showed last, of those that pass `isWanted`. */
@@ -202,7 +211,11 @@ export class RunKeeper {
       return
     }
     // Only loading another run empties the history. That run must not be saved over this one.
-    if (hasActions(before.run) && !hasActions(run))
+    const isOther =
+      run.recording !== null &&
+      before.run.recording !== null &&
+      !hasSameSetup(run.recording, before.run.recording)
+    if ((hasActions(before.run) && !hasActions(run)) || (kept.whatIf !== undefined && isOther))
       this.name(createWorkId(), kept.origin === 'own' || kept.origin === 'link' ? 'new' : kept.origin)
     this.save()
   }
@@ -221,7 +234,7 @@ export class RunKeeper {
     if (recording === null) return null
     const [pos, time] = [frames.currentPos(), frames.clock().at]
     return {
-      ...{ origin: kept.origin, recording, userActions, branches, leftRuns },
+      ...{ origin: kept.origin, whatIf: kept.whatIf, recording, userActions, branches, leftRuns },
       at: instantOf(time) === pos.at ? { ...pos, at: time } : pos,
       seenTo: Math.max(run.seenTo, pos.at),
       isPlaying: isPlayingOrHidden(modes.getSnapshot()),
@@ -231,7 +244,7 @@ export class RunKeeper {
 
   private beginLoading(run: IdentifiedRun): void {
     this.loading = run
-    this.name(run.id, run.value.origin)
+    this.name(run.id, run.value.origin, run.value.whatIf)
   }
 
   private finishLoading({ value: { leftRuns, screen } }: IdentifiedRun): void {
@@ -240,12 +253,25 @@ export class RunKeeper {
     }))
     this.loading = this.aside = null
     this.save()
+    void this.restoreReport()
   }
 
-  private name(id: string, origin: RunOrigin): void {
+  /** Compares a what-if with its original again after a reload. */
+  private async restoreReport(): Promise<void> {
+    const { store, client } = this.parts
+    const { whatIf } = store.getState().kept
+    if (whatIf === undefined || whatIf.report !== undefined) return
+    const { recording: original, seenTo } = whatIf.original.value
+    const response = await client.request({ kind: 'what-if', original, change: whatIf.change, seenTo })
+    const { kept } = store.getState()
+    if (response.ok && kept.whatIf === whatIf)
+      store.setState({ kept: { ...kept, whatIf: { ...whatIf, report: response.value } } })
+  }
+
+  private name(id: string, origin: RunOrigin, whatIf?: KeptWhatIf): void {
     const { store } = this.parts
     const hasOwnRun = store.getState().kept.hasOwnRun || origin === 'own' || this.findOwn() !== undefined
-    store.setState({ kept: { id, origin, hasOwnRun } })
+    store.setState({ kept: { id, origin, hasOwnRun, ...(whatIf && { whatIf }) } })
   }
 }
 

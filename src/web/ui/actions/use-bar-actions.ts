@@ -31,11 +31,11 @@ export function useBarActions() {
   const t = useShortNames(useT())
   const session = useSession()
   const { canNavigate } = useCapabilities()
-  const [canReset, isFaulty, isAlone, canUndo, canRedo] = useApp(({ route, moment, run }) => [
+  const [canReset, isFaulty, isAlone, canUndo, canRedo] = useApp(({ route, moment, run, kept }) => [
     route.page === 'playground' && canNavigate,
     moment !== null && isNetworkFaulty(moment.world),
     moment !== null && !canPartition(moment.world),
-    run.undoable,
+    run.undoable || kept.whatIf !== undefined,
     run.redoable,
   ])
   const willChange = usePendingCommands((all) =>

@@ -1,5 +1,5 @@
 import { X } from 'lucide-react'
-import { type KeyboardEvent, useCallback, useEffect, useId, useRef, useState } from 'react'
+import { type KeyboardEvent, type ReactNode, useCallback, useEffect, useId, useRef, useState } from 'react'
 
 import type { Milestone } from '../../../model/activities/activity.ts'
 import type { ActivityRow } from '../../../model/activities/rows.ts'
@@ -13,6 +13,8 @@ import {
 import controls from '../kit/controls.module.css'
 import { useT } from '../kit/use-t.ts'
 import { useWhyCard } from '../shared/why-context.tsx'
+import { useWhatIf } from '../what-if/use-what-if.ts'
+import { listGoneLines, WhatIfBanner } from '../what-if/WhatIfNotes.tsx'
 import styles from './ActivityList.module.css'
 import { goBackToNow, goToMilestone } from './row-actions.ts'
 import { QueuedRow, selectQueuedCommands } from './QueuedRow.tsx'
@@ -30,6 +32,7 @@ export function ActivityList({ onClose }: { readonly onClose?: () => void }) {
   const titleId = useId()
   const state = useActivityList()
   const why = useWhyCard()
+  const whatIf = useWhatIf()
   const region = useRef<HTMLElement>(null)
   useEffect(() => () => session.setView({ pointedRow: null }), [session])
   const backToNow = (): void => {
@@ -68,6 +71,7 @@ export function ActivityList({ onClose }: { readonly onClose?: () => void }) {
           </button>
         )}
       </div>
+      {whatIf !== null && <WhatIfBanner whatIf={whatIf} />}
       {state !== null && <Rows {...state} />}
     </section>
   )
@@ -109,6 +113,15 @@ function Rows({ rows, reached, current, world, at }: ActivityListState) {
   const count = Math.max(0, first) + PAGE + more.later - start
   const tabStop = rows[openIndex] ?? rows.at(-1)
   const context = { lang: t.lang, stage, hidesHints, world, at }
+  const whatIf = useWhatIf()
+  const differences = whatIf?.report.differences.filter(({ beginsAt }) => beginsAt < whatIf.validUntil) ?? []
+  const byRow = new Map(differences.map((one) => [one.row, one]))
+  const gone = whatIf === null ? [] : listGoneLines(whatIf, context)
+  /** Returns the lines that belong between a row and the one before it. */
+  const listGoneBefore = (index: number): readonly ReactNode[] => {
+    const [from = -1, to = Infinity] = [index - 1, index].map((i) => rows[i]?.milestones[0].event.at)
+    return gone.flatMap((line) => (line.at >= from && line.at < to ? [line.node] : []))
+  }
   return (
     <div ref={scroller} className={styles.scroller} data-activity-rows="" {...handlers}>
       {start > 0 && (
@@ -117,17 +130,23 @@ function Rows({ rows, reached, current, world, at }: ActivityListState) {
         </button>
       )}
       <ol className={styles.list} onKeyDown={moveInList}>
-        {rows.slice(start, start + count).map((row) => (
-          <Row
-            key={row.id}
-            row={row}
-            context={context}
-            reached={reached}
-            isOpen={row.id === open}
-            isTabStop={row === tabStop}
-            onGo={go}
-          />
-        ))}
+        {rows
+          .slice(start, start + count)
+          .flatMap((row, i) => [
+            ...listGoneBefore(start + i),
+            <Row
+              key={row.id}
+              row={row}
+              context={context}
+              reached={reached}
+              isOpen={row.id === open}
+              isTabStop={row === tabStop}
+              difference={byRow.get(row.id)}
+              isFirstDifference={differences[0]?.row === row.id}
+              onGo={go}
+            />,
+          ])}
+        {start + count >= rows.length && listGoneBefore(rows.length)}
         {start + count >= rows.length &&
           queued.map((command, i) => <QueuedRow key={`queued ${i}`} command={command} />)}
       </ol>

@@ -2,11 +2,13 @@ import { memo, useState } from 'react'
 
 import { formatSeconds } from '../../../base/text.ts'
 import type { Milestone } from '../../../model/activities/activity.ts'
+import type { RunDifference } from '../../../model/activities/compare-runs.ts'
 import { type ActivityRow, listRowMembers } from '../../../model/activities/rows.ts'
 import { findRowStop, listShownMilestones } from '../../../playback/shown-milestones.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
 import { useT } from '../kit/use-t.ts'
 import { Pictogram } from '../shared/Pictogram.tsx'
+import { DifferenceNote } from '../what-if/WhatIfNotes.tsx'
 import styles from './ActivityList.module.css'
 import { findRowSymbol } from './row-symbol.ts'
 import { describeRow, listRowLines, type RowContext } from './row-text.ts'
@@ -21,6 +23,9 @@ interface RowProps {
   readonly reached: number
   readonly isOpen: boolean
   readonly isTabStop: boolean
+  /** In a what-if, how it differs from the original, and whether it is the first to do so. */
+  readonly difference: RunDifference | undefined
+  readonly isFirstDifference: boolean
   readonly onGo: (row: ActivityRow, milestone: Milestone) => void
 }
 
@@ -30,7 +35,7 @@ const MIN_QUEUED_MICROS = 100_000
 
 /** One row of the list. An open one has its milestones, *Replay* and *Why?*. */
 export const Row = memo(function Row(props: RowProps) {
-  const { row, context, reached, isOpen, isTabStop, onGo } = props
+  const { row, context, reached, isOpen, isTabStop, difference, isFirstDifference, onGo } = props
   const session = useSession()
   const { name, color } = findRowSymbol(row)
   const point = (): void => {
@@ -63,6 +68,9 @@ export const Row = memo(function Row(props: RowProps) {
         <Pictogram name={name} color={color} />
         <RowSummary text={describeRow(row, context)} row={row} />
       </button>
+      {difference !== undefined && (
+        <DifferenceNote difference={difference} isFirst={isFirstDifference} row={row} context={context} />
+      )}
       {isOpen &&
         (row.stretch === undefined ? (
           <RowDetails {...props} />
@@ -134,6 +142,7 @@ function isSameRow(a: RowProps, b: RowProps): boolean {
     isSameTime &&
     a.row.milestones[0] === b.row.milestones[0] &&
     a.row.changedBy === b.row.changedBy &&
+    a.difference === b.difference &&
     a.isOpen === b.isOpen &&
     a.isTabStop === b.isTabStop &&
     a.context.lang === b.context.lang &&

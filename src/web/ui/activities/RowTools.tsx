@@ -7,6 +7,7 @@ import { useCapabilities, useSession } from '../../session/session-context.tsx'
 import controls from '../kit/controls.module.css'
 import { useT } from '../kit/use-t.ts'
 import { useWhyCard } from '../shared/why-context.tsx'
+import { findRowChange, WhatIfLink } from '../what-if/WhatIfLink.tsx'
 import styles from './ActivityList.module.css'
 import { findMilestoneToExplain, replayRow } from './row-actions.ts'
 
@@ -16,7 +17,7 @@ export interface RowToolsProps {
   readonly onGo: (row: ActivityRow, milestone: Milestone) => void
 }
 
-/** An open row's *Replay* and *Why?*. An exercise has no *Why?* here, because that may be its answer. */
+/** An open row's what-if, *Replay* and *Why?*. An exercise has no *Why?* here, because that may be its answer. */
 export function RowTools({ row, view, onGo }: RowToolsProps) {
   const t = useT()
   const session = useSession()
@@ -28,16 +29,21 @@ export function RowTools({ row, view, onGo }: RowToolsProps) {
     why.open({ kind: 'event', ...milestone })
   }
   return (
-    <div className={styles.tools}>
-      <button type="button" className={controls.quiet} onClick={() => void replayRow(session, row)}>
-        <RotateCcw size={14} aria-hidden />
-        {t('activities.replay')}
-      </button>
-      {!hidesHints && (
-        <button type="button" className={controls.link} aria-label={t('activities.why')} onClick={explain}>
-          {t('why.why')}
+    <>
+      <div className={styles.offer}>
+        <WhatIfLink change={findRowChange(row)} />
+      </div>
+      <div className={styles.tools}>
+        <button type="button" className={controls.quiet} onClick={() => void replayRow(session, row)}>
+          <RotateCcw size={14} aria-hidden />
+          {t('activities.replay')}
         </button>
-      )}
-    </div>
+        {!hidesHints && (
+          <button type="button" className={controls.link} aria-label={t('activities.why')} onClick={explain}>
+            {t('why.why')}
+          </button>
+        )}
+      </div>
+    </>
   )
 }

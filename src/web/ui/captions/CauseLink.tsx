@@ -42,9 +42,11 @@ function findBug(event: TraceEvent): EtcdBug | null {
  * diverge.
  */
 export async function seekToViolationCause(session: Session): Promise<boolean> {
-  const a = session.recording()
-  const b = { ...a, config: { ...a.config, rulesOff: [] } }
-  const divergence = await session.query({ kind: 'find-divergence', a, b, until: session.playhead() })
+  const divergence = await session.query({
+    kind: 'find-cause',
+    recording: session.recording(),
+    until: session.playhead(),
+  })
   if (!divergence.ok || divergence.value === null) return false
   session.pause()
   await session.seek(posAtEndOfInstant(divergence.value))

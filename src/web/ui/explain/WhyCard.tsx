@@ -24,6 +24,7 @@ import { termLineCssColor } from '../shared/term-colors.ts'
 import { usePlaybackHold } from '../shared/session-hooks.ts'
 import { useWorkerQuery } from '../shared/use-worker-query.ts'
 import { useWhyCard } from '../shared/why-context.tsx'
+import { findRuleChange, RivalLinks, WhatIfLink } from '../what-if/WhatIfLink.tsx'
 import { DecisionSourceExcerpt } from './DecisionSourceExcerpt.tsx'
 import { RaceTable } from './RaceTable.tsx'
 import { buildWhyQuery, describeWhy } from './why-text.ts'
@@ -95,6 +96,11 @@ export function WhyCard() {
           <p className={styles.text}>
             <GlossaryText parts={text} />
           </p>
+          {race !== undefined &&
+            why?.subject.kind === 'election' &&
+            why.subject.result === 'won' &&
+            !why.subject.pre && <RivalLinks race={race} at={why.subject.at} />}
+          {why !== null && 'id' in why.subject && <WhatIfLink change={findRuleChange(why.subject)} />}
           {why !== null && <Sources why={why} />}
           {scene !== null && (
             <button

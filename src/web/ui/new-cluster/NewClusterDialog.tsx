@@ -1,30 +1,27 @@
 import { useId, useState, type KeyboardEvent, type ReactNode } from 'react'
 
-import { MAX_PLAYGROUND_MEMBERS, nextMemberName } from '../../../model/recording/default-members.ts'
-import { validateMemberNames, type MemberNameError } from '../../../model/input/member-name.ts'
-import { useT } from '../kit/use-t.ts'
-import { useSession } from '../../session/session-context.tsx'
-import {
-  PLAYGROUND_START_POS,
-  createPlaygroundRecording,
-  DEFAULT_RECORDING,
-} from '../../../model/recording/default-recordings.ts'
 import { START_POS } from '../../../model/position.ts'
-import {
-  settingRange,
-  applyClusterSetting,
-  validateClusterConfig,
-} from '../../../model/recording/settings.ts'
+import { MAX_PLAYGROUND_MEMBERS } from '../../../model/recording/default-members.ts'
+import { PLAYGROUND_START_POS } from '../../../model/recording/default-recordings.ts'
+import { settingRange } from '../../../model/recording/settings.ts'
+import { useApp, useSession } from '../../session/session-context.tsx'
 import controls from '../kit/controls.module.css'
-import { Dialog } from '../shared/Dialog.tsx'
-import { ReleaseSelect } from './ReleaseSelect.tsx'
-import styles from './NewClusterDialog.module.css'
-import { ok, err, type Result } from '../../../base/result.ts'
-import { configWithPaper } from '../../../model/raft-logs/config.ts'
-import { defaultAppClusterConfig, type ClusterConfig } from '../../../model/recording/config.ts'
-import type { Recording } from '../../../model/recording/recording.ts'
-import type { EtcdRelease } from '../../../model/releases/releases.ts'
 import { Form } from '../kit/Form.tsx'
+import { useT } from '../kit/use-t.ts'
+import { Dialog } from '../shared/Dialog.tsx'
+import { useCanAskWhatIf } from '../what-if/use-what-if.ts'
+import {
+  applyFormChanges,
+  CLUSTER_FORM_SETTINGS,
+  type ClusterFormError,
+  type NewClusterFormValues,
+  parseClusterForm,
+  recordingToClusterForm,
+  resizeNames,
+  splitNames,
+} from './cluster-form.ts'
+import styles from './NewClusterDialog.module.css'
+import { ReleaseSelect } from './ReleaseSelect.tsx'
 
 const SIZES = [1, 2, 3, 4, 5, 6, 7, 8, 9]
 
@@ -42,6 +39,21 @@ export function NewClusterDialog({ onClose }: { readonly onClose: () => void }) 
   const session = useSession()
   const [form, setForm] = useState(() => recordingToClusterForm(session.recording()))
   const parsed = parseClusterForm(form)
+  const original = session.recording()
+  const hasActions = useApp(
+    ({ run, kept }) => run.undoable || kept.whatIf !== undefined || kept.origin === 'link',
+  )
+  // The form does not describe a cluster that starts from files or from a table of logs.
+  const canKeep =
+    useCanAskWhatIf() &&
+    hasActions &&
+    original.config.dataDirs === undefined &&
+    original.config.logs === undefined
+  const keepActions = (): void => {
+    if (!parsed.ok) return
+    onClose()
+    void session.whatIf({ kind: 'setup', ...applyFormChanges(original, parsed.value) })
+  }
   const update = (change: Partial<NewClusterFormValues>): void =>
     setForm((before) => ({ ...before, ...change }))
   return (
@@ -147,6 +159,17 @@ export function NewClusterDialog({ onClose }: { readonly onClose: () => void }) 
           <button type="button" className={controls.button} onClick={onClose}>
             {t('cancel')}
           </button>
+          {canKeep && (
+            <button
+              type="button"
+              className={controls.button}
+              title={t('keepActionsHint')}
+              disabled={!parsed.ok}
+              onClick={keepActions}
+            >
+              {t('keepActions')}
+            </button>
+          )}
           <button type="submit" className={`${controls.button} ${controls.solid}`} disabled={!parsed.ok}>
             {t('start')}
           </button>
@@ -225,93 +248,4 @@ function Row({
       {hint !== '' && <small id={`${id}-hint`}>{hint}</small>}
     </div>
   )
-}
-
-/** The numeric settings that the new-cluster form offers. The others can be set only in the URL. */
-const CLUSTER_FORM_SETTINGS = [
-  'workload',
-  'heartbeatMs',
-  'electionMs',
-  'snapshotCount',
-  'walSegmentBytes',
-] as const
-type ClusterFormSetting = (typeof CLUSTER_FORM_SETTINGS)[number]
-
-/** Raw field values of the new-cluster form. */
-type NewClusterFormValues = Readonly<Record<ClusterFormSetting | 'names' | 'seed', string>> & {
-  readonly release: EtcdRelease
-  readonly isPaper: boolean
-  /** Whether an append carries one entry. It applies only with `isPaper`. */
-  readonly isOneEntry: boolean
-}
-
-/** A validation error of the new-cluster form. */
-type ClusterFormError =
-  | MemberNameError
-  | { readonly why: 'name-count' }
-  | {
-      readonly why: 'not-integer'
-      readonly field: ClusterFormSetting | 'seed'
-      readonly min: number
-      readonly max: number
-    }
-  /** The election timeout is too short. `min` is the minimum for this heartbeat interval, in ms. */
-  | { readonly why: 'too-short'; readonly min: number }
-
-/** Prefills the new-cluster form from a recording's settings. */
-export function recordingToClusterForm({ config, seed }: Recording): NewClusterFormValues {
-  const chosen = Object.fromEntries(CLUSTER_FORM_SETTINGS.map((key) => [key, String(config[key])])) as Record<
-    ClusterFormSetting,
-    string
-  >
-  return {
-    ...chosen,
-    // The names of a table's rows go with the table, and those in real files are private.
-    names:
-      config.logs === undefined && config.dataDirs === undefined
-        ? config.initialCluster.map(({ name }) => name).join(', ')
-        : resizeNames('', config.initialCluster.length),
-    seed: String(seed),
-    release: config.release,
-    isPaper: config.paper === true,
-    isOneEntry: config.maxSizePerMsg === 1,
-  }
-}
-
-/** Splits names at spaces and commas, including Chinese ones. */
-function splitNames(text: string): readonly string[] {
-  return text.match(/[^\s,\uff0c\u3001]+/g) ?? []
-}
-
-/** Drops the last of the typed names, or continues their pattern, until there are `count`. */
-export function resizeNames(text: string, count: number): string {
-  const names = splitNames(text).slice(0, count)
-  while (names.length < count) names.push(nextMemberName(names))
-  return names.join(', ')
-}
-
-/** Builds the run that the New cluster form describes. */
-export function parseClusterForm(form: NewClusterFormValues): Result<Recording, ClusterFormError> {
-  const names = splitNames(form.names)
-  const nameError = validateMemberNames(names)
-  if (nameError !== null) return err(nameError)
-  const named = applyClusterSetting(defaultAppClusterConfig(1, form.release), 'members', names.join())
-  if (!named.ok) return err({ why: 'name-count' })
-  let config: ClusterConfig = configWithPaper(named.value, form.isPaper)
-  if (form.isPaper && form.isOneEntry) config = { ...config, maxSizePerMsg: 1 }
-  for (const field of CLUSTER_FORM_SETTINGS) {
-    const next = applyClusterSetting(config, field, form[field])
-    const [min, max] = settingRange(field)
-    if (!next.ok) return err({ why: 'not-integer', field, min, max })
-    config = next.value
-  }
-  // The playground's small limits come with a short retention, which the form does not offer.
-  const { walSegmentBytes, maxWals, snapshotCount, snapshotCatchUpEntries } = DEFAULT_RECORDING.config
-  if (config.walSegmentBytes <= walSegmentBytes) config = { ...config, maxWals }
-  if (config.snapshotCount <= snapshotCount && !form.isPaper) config = { ...config, snapshotCatchUpEntries }
-  if (!/^\d+$/.test(form.seed) || !Number.isSafeInteger(Number(form.seed)))
-    return err({ why: 'not-integer', field: 'seed', min: 0, max: Number.MAX_SAFE_INTEGER })
-  // Each value is valid on its own, so the only possible conflict is an election timeout that is too short.
-  if (validateClusterConfig(config) !== null) return err({ why: 'too-short', min: 5 * config.heartbeatMs })
-  return ok(createPlaygroundRecording(Number(form.seed), config))
 }
