@@ -17,7 +17,7 @@ import { readCapabilities } from '../capabilities.ts'
 import { createTakeOverCommand } from '../story/take-over.ts'
 import { changeView } from '../store/change-view.ts'
 import { createKeptRun, identify } from '../work/kept-run.ts'
-import { createWhatIfRun, formatWhatIfTitle } from '../work/what-if.ts'
+import { createWhatIfRun } from '../work/what-if.ts'
 import type { RunKeeper } from '../work/run-keeper.ts'
 
 /** The screen from which the user opened a story. */
@@ -225,15 +225,13 @@ export function createPageNavigator(parts: SessionParts, keeper: RunKeeper, leav
     },
     whatIf: async ({ change }) => {
       const next = await createWhatIfRun(parts, keeper, change)
-      const { whatIf, isPlaying } = next?.value ?? {}
-      if (next === null || whatIf?.report === undefined) return
+      if (next === null) return
       keeper.setAside()
       showPage(PLAYGROUND_ROUTE, 'new-run')
-      modes.send({ type: isPlaying === true ? 'PLAY' : 'PAUSE' })
+      modes.send({ type: next.value.isPlaying ? 'PLAY' : 'PAUSE' })
       await keeper.open(next)
-      const { lang } = store.getState().view
-      if (store.getState().kept.id === next.id)
-        notices.show('info', formatWhatIfTitle(whatIf, whatIf.report, lang), { isCaption: true })
+      // The answer is in the list.
+      changeView(store, { isListOpen: true, selection: null })
     },
     startRun: ({ recording, at }) => startRun('own', recording, at ?? null),
     resetRun: async () => {

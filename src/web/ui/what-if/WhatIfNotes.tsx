@@ -8,13 +8,13 @@ import type { ActivityRow } from '../../../model/activities/rows.ts'
 import { formatUserError } from '../../../model/errors/user-error-text.ts'
 import type { SkippedInput } from '../../../model/what-if.ts'
 import { useNameShortener, useSession } from '../../session/session-context.tsx'
-import { formatWhatIfTitle, formatWhatIfVerdict } from '../../session/work/what-if.ts'
 import { describeRow, type RowContext } from '../activities/row-text.ts'
 import { explainMilestone } from '../captions/milestone-caption.ts'
 import { toHeadline } from '../captions/split-caption.ts'
 import controls from '../kit/controls.module.css'
 import { useT } from '../kit/use-t.ts'
 import type { ShownWhatIf } from './use-what-if.ts'
+import { formatWhatIfTitle, formatWhatIfVerdict } from './what-if-text.ts'
 import styles from './WhatIf.module.css'
 
 export function WhatIfBanner({ whatIf }: { readonly whatIf: ShownWhatIf }) {
@@ -22,7 +22,7 @@ export function WhatIfBanner({ whatIf }: { readonly whatIf: ShownWhatIf }) {
   const session = useSession()
   const { report, validUntil, original } = whatIf
   return (
-    <div className={styles.banner} role="group" aria-label={t('label')}>
+    <div className={styles.banner} role="status" aria-label={t('label')}>
       <b>{formatWhatIfTitle(whatIf, report, t.lang)}</b>{' '}
       {validUntil >= report.until && (
         <span data-harm={report.harm ?? undefined}>{formatWhatIfVerdict(whatIf, report, t.lang)} </span>
