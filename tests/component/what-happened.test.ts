@@ -61,7 +61,7 @@ test('a click on a row pauses on its outcome, later rows stay, and Back to now r
   expect(getHeads(page).at(-1)?.parentElement).toHaveAttribute('data-later')
   const { name } = readMemberInRole(page, 'leader')
   expect(readLines(page)).toEqual([
-    `${name} times out first. Could it win?`,
+    `${name} times out first: a pre-vote`,
     `${name} was first, and asks for votes`,
     `${name} is elected leader of term 3`,
   ])
@@ -173,7 +173,7 @@ test('after 20 impatient actions, the first election and the lost writes are at 
 
   await clickRow(page, /is elected leader of term 3/)
   await clickButton(page, 'Replay')
-  await page.runUntil(() => /Could it win/.test(getNarration(page).textContent))
+  await page.runUntil(() => /first: a pre-vote/.test(getNarration(page).textContent))
 })
 
 test('an exercise’s rows do not say why a write is stuck', async () => {

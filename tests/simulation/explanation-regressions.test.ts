@@ -177,7 +177,8 @@ test('the why-card of a commit counts a majority of acknowledgments', () => {
 })
 
 test.each([
-  ['crash n1\nwait until leader', 'first', 'Its timer ran out first.'],
+  // The first round is a split vote.
+  ['crash n1\nwait until leader', 'timeout', 'this was not the first campaign'],
   [
     'crash n1\nwait until leader\nwait 1s\ntransfer follower\nwait 1s',
     'prompted',
@@ -191,7 +192,7 @@ test.each([
     const race = card.relatedFacts.find((fact) => fact.kind === 'race')!
     expect(race.start).toBe(start)
     expect(textOf(card)).toContain(text)
-    expect(race.rows.filter(({ timer }) => timer !== null)).toHaveLength(start === 'first' ? 4 : 0)
+    expect(race.rows.filter(({ timer }) => timer !== null)).toHaveLength(start === 'timeout' ? 4 : 0)
     expect(race.rows.filter(({ vote }) => vote.kind === 'counted')).toHaveLength(2)
     expect(race.rows.find(({ member }) => member === 'n1')).toMatchObject({
       status: 'down',
@@ -199,3 +200,18 @@ test.each([
     })
   },
 )
+
+test('a member that is cut off does not keep another from timing out first', () => {
+  const run = runScript('partition n5 | n1 n2 n3 n4\nwait 3s\ncrash n1\nwait until leader')
+  expect(textOf(whyCardFor(run, lastEvent(run, 'election')))).toContain('Its timer ran out first.')
+})
+
+test('a winner whose voter has crashed since is not said to have had no chance', () => {
+  const run = runScript(
+    'partition n1 | n2 n3 n4 n5\netcdctl --endpoints=n1 put a 1 &\nwait 20ms\ncrash n1\ncrash n5\ncampaign n2\nwait 28ms\ncrash n3\nwait 100ms',
+    { ...FIVE, checkQuorum: false },
+  )
+  const card = whyCardFor(run, lastEvent(run, 'election'))
+  expect(card.subject).toMatchObject({ member: 'n2', result: 'won', pre: false })
+  expect(textOf(card)).not.toContain('could not win')
+})

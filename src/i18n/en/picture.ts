@@ -481,7 +481,7 @@ export const picture = {
   currentRemedy: 'The latest value of each key\nEach key’s latest',
   oldRemedy: 'A compaction frees them\nCompact to free',
   freeRemedy: 'Defragmenting returns them\nDefragment to return\nDefragment',
-  overheadRemedy: 'Headers, and slack in pages\nHeaders and slack',
+  overheadRemedy: 'Leases, members and slack\nOther data, slack',
   emptiedPage: 'empty',
   namedPage: (p: { name: string; id: string }) => `${p.name} · page ${p.id}`,
   rootBucket: 'root bucket',

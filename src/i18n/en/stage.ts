@@ -248,7 +248,7 @@ export const why = {
   'race.paused': 'paused',
   'race.own': 'itself',
   'race.late': ', late',
-  'race.rejected': 'says no',
+  'race.rejected': 'rejected',
   'race.pending': 'not yet',
   'race.cut-off': 'cut off',
   theRule: 'The rule',

@@ -119,7 +119,8 @@ export const selectionCard = {
     purposes: {
       wal: 'It holds log entries and votes, in the order written. Once it is full, etcd opens the next one.',
       snap: 'A bookmark: the keys are in the db, and a restart replays only later entries. A member takes one after enough writes (--snapshot-count), or gets the leader’s to catch up.',
-      'snap-db': 'The leader’s db, sent with a snapshot. It is about to replace this member’s own.',
+      'snap-db':
+        'The leader’s db, sent with a snapshot. It replaces this member’s own if Raft accepts the snapshot.',
       db: 'It holds every key and revision that has not been compacted. Its name never changes.',
     },
     broken: 'etcd found this file damaged, and set it aside. It is not read again.',

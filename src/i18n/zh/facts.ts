@@ -18,7 +18,7 @@ export const matchIndexFact: StateClaimTemplate<ClaimOfKind<'reached'>> = (f) =>
 export const raceFact: StateClaimTemplate<ClaimOfKind<'race'>> = (f) => {
   const start = {
     first: '它的计时器最先到期。选举超时是随机的。',
-    timeout: f.rows.length === 1 ? '它的计时器到期了。' : '它的计时器到期了，不过在这之前已经有过一次参选。',
+    timeout: f.rows.length === 1 ? '它的计时器到期了。' : '它的计时器到期了，不过这不是第一次参选。',
     prompted: '它是被要求参选的，没有等计时器到期。',
   }[f.start]
   const later = f.rows.filter((row) => row.hasStartedLater).map(({ member }) => member)

@@ -454,7 +454,7 @@ export const picture: Catalog<'picture'> = {
   currentRemedy: '每个键最新的值',
   oldRemedy: '压缩后才会释放',
   freeRemedy: '整理碎片后才会归还\n整理碎片可归还',
-  overheadRemedy: '文件头和页内的空隙\n文件头和空隙',
+  overheadRemedy: '租约、成员和页内空隙\n其他数据和空隙',
   emptiedPage: '已清空',
   namedPage: (p) => `${p.name} · 页 ${p.id}`,
   rootBucket: '根桶',

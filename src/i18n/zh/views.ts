@@ -16,10 +16,10 @@ export const selectionCard: Catalog<'selectionCard'> = {
     purposes: {
       wal: '它按写入顺序保存日志条目和投票。写满之后，etcd 会新建下一段。',
       snap: '它只是一枚书签：键都在 db 里，重启只重放它之后的条目。成员应用了足够多的写入就生成一个（--snapshot-count），追赶进度时也会收到领导者的快照。',
-      'snap-db': '随快照发来的领导者的 db，即将替换这个成员自己的 db。',
+      'snap-db': '随快照发来的领导者的 db。如果 Raft 接受这个快照，它就替换这个成员自己的 db。',
       db: '它保存所有键，以及尚未压缩的修订号。它的名字不会变。',
     },
-    broken: 'etcd 发现这个文件已损坏，把它留在一旁，不再读取。',
+    broken: 'etcd 发现这个文件已损坏，改名保留，不再读取。',
     missing: '此刻它不在磁盘上。',
     on: (p) => `在 ${p.name} 上`,
     hex: (p) => `十六进制 ${p.hex}`,

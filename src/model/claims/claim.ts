@@ -160,7 +160,7 @@ export interface RaceRow {
   readonly status: 'running' | 'paused' | 'down'
   /** Its timer when the candidate's ran out. Null if it had none, or if the candidate was told to campaign. */
   readonly timer: Omit<RaceTimer, 'member'> | null
-  /** Whether it drew no longer a timeout than the first to time out, and so had started its timer later. */
+  /** Whether it drew no longer a timeout than the candidate, and so had started its timer later. */
   readonly hasStartedLater: boolean
   readonly last: TermAndIndex
   /** Whether its log is behind another, and too few of the voters that are up could vote for it. */

@@ -49,7 +49,7 @@ export type ElectionEvent =
       readonly quorum: number
       readonly voters: number
       readonly last: TermAndIndex
-      /** Set if the member's own timer began the campaign, and no member had campaigned while that timer ran. */
+      /** Set if the member's own timer began the campaign, and no member that it can reach has campaigned since it heard from a leader. */
       readonly isFirst?: true
     }
   | {

@@ -105,14 +105,28 @@ function captionMarks(caption: string, { width, height }: StageSize, layout: Lay
 /** Serializes a layout's marks at whole pixels, which compress better. If it was shrunk to fit, one group has that scale. */
 function serializeLayout(marks: readonly Mark[], paint: ColorResolver): string {
   const scale = mode(marks, (mark) => mark.scale) || 1
-  const unscaled = marks.map((mark) => ({
-    ...mark,
-    x: Math.round(mark.x / scale),
-    y: Math.round(mark.y / scale),
-    scale: mark.scale / scale,
-  }))
+  const unscaled = marks
+    .filter((mark, i) => !isHiddenBy(mark, marks[i + 1]))
+    .map((mark) => ({
+      ...mark,
+      x: Math.round(mark.x / scale),
+      y: Math.round(mark.y / scale),
+      scale: mark.scale / scale,
+    }))
   const elements = marksToSvgElements(unscaled, paint, true)
   return scale === 1 ? elements : `<g transform="scale(${scale.toFixed(4)})">\n${elements}\n</g>`
+}
+
+/** Returns whether a shape is only the backdrop of the next, which needs one while it is translucent. */
+function isHiddenBy(mark: Mark, next: Mark | undefined): boolean {
+  return (
+    mark.kind === 'shape' &&
+    next?.kind === 'shape' &&
+    mark.stroke === null &&
+    next.fill !== null &&
+    next.opacity === 1 &&
+    (['d', 'x', 'y', 'scale', 'rotate'] as const).every((key) => mark[key] === next[key])
+  )
 }
 
 /**

@@ -5,6 +5,7 @@ import type { RaceTimer } from '../../model/events/elections.ts'
 import type { ElectionTimerView } from '../../model/frames/world.ts'
 import type { SimMicros } from '../../model/position.ts'
 import type { SimClusterState } from './cluster-state.ts'
+import { isLinkUp } from './reachability.ts'
 import type { SimMember } from './member.ts'
 
 /** Returns a member's election timer. It counts whole ticks, so it started at the member's last tick before the reset. */
@@ -32,21 +33,23 @@ export function listRaceTimers(
   })
 }
 
-/** Records that a member starts a campaign. `before` are the Raft events of the same call that precede it. */
+/** Records that a member starts a campaign. `events` are the Raft events of one call, and `index` is the campaign's. */
 export function recordCampaign(
   cluster: SimClusterState,
   member: SimMember,
-  before: readonly RaftEvent[],
+  events: readonly RaftEvent[],
+  index: number,
 ): void {
-  const cause = before.findLast(({ kind }) => kind === 'timer-fired' || kind === 'election')
+  const cause = events.slice(0, index).findLast(({ kind }) => kind === 'timer-fired' || kind === 'election')
   // A won pre-vote starts the second half of the same campaign.
   if (cause?.kind !== 'election') {
-    const since: SimMicros | null =
-      cause?.kind === 'timer-fired' ? cluster.at - cause.ticks * member.tickMicros : null
-    member.timedOutFirst =
-      since !== null &&
-      cluster.members.length > 1 &&
-      cluster.members.every(({ campaignedAt }) => campaignedAt < since)
+    const hadLeader = events.some((event) => event.kind === 'lead' && event.lead === null)
+    const since: SimMicros =
+      hadLeader && cause?.kind === 'timer-fired' ? cluster.at - cause.ticks * member.tickMicros : 0
+    const hasRival = cluster.members.some(
+      (other) => other.campaignedAt >= since && isLinkUp(cluster, other, member),
+    )
+    member.timedOutFirst = cause !== undefined && cluster.members.length > 1 && !hasRival
   }
   member.campaignedAt = cluster.at
 }

@@ -89,7 +89,7 @@ class MemberHost implements ServerHost {
         cluster.emit({ member: member.name, ...event, timers: listRaceTimers(cluster, member, event.ticks) })
         continue
       }
-      if (event.kind === 'campaign') recordCampaign(cluster, member, events.slice(0, events.indexOf(event)))
+      if (event.kind === 'campaign') recordCampaign(cluster, member, events, events.indexOf(event))
       const facts = raftEventToTrace(member.name, event, this.nameOf, this.describeEntries)
       if (facts === null) continue
       const isFirst = (facts.kind === 'campaign' || facts.kind === 'election') && member.timedOutFirst

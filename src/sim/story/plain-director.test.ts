@@ -102,7 +102,7 @@ test('answers and follow-ups are directed too, and play on from the picture of t
   const [elected, other, inline] = question!.answers.map(({ captions }) => captions[0]!)
   expect([read!.begins, elected!.begins, inline!.pos]).toEqual([saved!.pos, question!.pos, question!.pos])
   expect(read!.emphasis!.messages).toContain('MsgReadIndex')
-  expect(elected!.emphasis!.parts).toContain('timers')
+  expect(elected!.emphasis!.parts).toEqual(expect.arrayContaining(['quorum', 'timers']))
   expect(other!.begins!.at).toBeLessThan(other!.pos.at)
 })
 
@@ -114,9 +114,9 @@ test('exact times stay, and the wait between them is hurried', () => {
 })
 
 test.each([
-  [['crash n3', 'wait until somebody leads'], 'cluster timers votes'],
-  [['crash n1\ncrash n2\ncrash n4\nwait 3s'], 'cluster quorum timers votes'],
+  [['crash n3', 'wait until somebody leads'], 'cluster quorum timers votes'],
   [['etcdctl put tea hot', 'etcdctl member remove $n5'], 'cluster'],
+  [['crash n5', 'etcdctl put tea hot\netcdctl member remove $n5'], 'cluster'],
   [['crash n5', 'write 10', 'restart n5'], 'logs'],
   [['etcdctl put tea hot', 'write 10'], 'wal'],
   [['etcdctl put tea hot', 'etcdctl compaction 9'], 'revisions'],

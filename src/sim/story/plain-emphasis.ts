@@ -28,7 +28,7 @@ const VOTES = ['MsgPreVote', 'MsgPreVoteResp', 'MsgVote', 'MsgVoteResp', 'MsgTim
 
 const CLUSTER_TOPICS = {
   election: { test: is('won', 'votes-requested'), messages: VOTES },
-  outage: { test: is('quorum-lost'), room: ['quorum'] },
+  failure: { test: is('crashed', 'paused', 'stopped', 'fatal-exit', 'quorum-lost'), room: ['quorum'] },
   partition: { test: is('partitioned') },
   cut: { test: is('link-cut'), room: ['cuts'] },
   membership: { test: is('change-sent'), messages: APPENDS },
@@ -159,7 +159,8 @@ function emphasizeCluster(
   const hidesHeartbeats =
     getStoryLogsView(sideView) !== null || heartbeats.length > MAX_HEARTBEATS * new Set(heartbeats).size
   // Each side of a partition has a count of its own, and a figure takes the room beside the ring.
-  const hasSeats = sideView.view === 'cluster' && !all.some(partition.test)
+  // A membership change shows its own quorum when it happens.
+  const hasSeats = sideView.view === 'cluster' && ![partition, membership].some(({ test }) => all.some(test))
   const room = listRoom(topics, all).filter((part) => hasSeats || part !== 'quorum')
   // The old leader would show the votes of its own election: beside a rival, or against voters that have since changed.
   const votes = [partition, cut, membership].some(({ test }) => all.some(test)) ? [] : (['votes'] as const)

@@ -15,21 +15,25 @@ export function explainRace(result: TraceEventOf<'election'>, context: WhyCardIn
   const campaign = events.findLast((event) => event.kind === 'campaign' && event.member === result.member)
   if (candidate === undefined || campaign?.kind !== 'campaign') return null
   const timers = events[0]?.kind === 'timer-fired' ? events[0].timers : []
-  const own = timers.find(({ member }) => member === candidate.name)
-  const winningTimeout = result.isFirst === true ? (own?.timeout ?? 0) : 0
+  const winningTimeout = timers.find(({ member }) => member === candidate.name)?.timeout ?? 0
   const sets = memberVoterSets(candidate, world)
   const reached = reachableVoters(candidate.name, world, sets)
   // The winner has already appended the first entry of its term.
   const voters = world.members
     .filter(({ name }) => sets.some(({ names }) => names.includes(name)))
     .map((member) => (member === candidate ? { ...member, last: campaign.last } : member))
+  const votes = new Map(
+    voters.map((one) => [one.name, findVote(one, result, events, reached.includes(one.name))]),
+  )
+  // A voter may have crashed after its vote.
+  const canVote = ({ name, status }: MemberView): boolean =>
+    status !== 'down' || ['counted', 'late'].includes(votes.get(name)?.kind ?? '')
   const couldWin = ({ last }: MemberView): boolean =>
     config.rulesOff.includes('stale-log-vote-check') ||
     sets.every(
       ({ names, quorum }) =>
-        voters.filter(
-          (one) => names.includes(one.name) && one.status !== 'down' && !isLogBehind(last, one.last),
-        ).length >= quorum,
+        voters.filter((one) => names.includes(one.name) && canVote(one) && !isLogBehind(last, one.last))
+          .length >= quorum,
     )
   const rows = voters.map((voter): RaceRow => {
     const { name, status, last } = voter
@@ -42,7 +46,7 @@ export function explainRace(result: TraceEventOf<'election'>, context: WhyCardIn
       hasStartedLater: timer !== undefined && timer.left > 0 && timer.timeout <= winningTimeout,
       last,
       isTooFarBehind: status === 'running' && isBehind && !couldWin(voter),
-      vote: findVote(voter, result, events, reached.includes(name)),
+      vote: votes.get(name) ?? { kind: 'none' },
     }
   })
   const rank = ({ member, timer }: RaceRow): number =>

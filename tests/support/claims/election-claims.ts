@@ -4,14 +4,16 @@ import type { Name } from '../../../src/model/name.ts'
 import type { SimMicros } from '../../../src/model/position.ts'
 import type { Simulation } from '../../../src/sim/cluster/simulation.ts'
 import type { ClaimCheckers } from './check.ts'
-import { findCampaignStart, verifyTimers } from './race-claims.ts'
+import { findCampaignStart, verifyFirst, verifyTimers } from './race-claims.ts'
 import { memberHasEntry, findCausingMessage, memberNameOf, raftStatusOf } from './sim-queries.ts'
 
 /** Claim checkers for campaigns, votes and leadership. */
 export const electionClaimCheckers = {
   'timer-fired': (claim, seen) =>
     seen.before(claim.member).raft?.randomizedElectionTimeout === claim.ticks && verifyTimers(claim, seen),
-  campaign: ({ cause, member, type, term, joint, quorum, voters, last }, { sim, before }) => {
+  campaign: (claim, seen) => {
+    const [{ cause, member, type, term, joint, quorum, voters, last }, { sim, before }] = [claim, seen]
+    if (!verifyFirst(claim, seen)) return false
     const raft = raftStatusOf(sim, member)
     const was = before(member).raft
     return (

@@ -7,7 +7,7 @@ import type { Simulation } from '../../../src/sim/cluster/simulation.ts'
 import type { ClaimCheckEvidence } from './run-observer.ts'
 import { memberNameOf, raftStatusOf } from './sim-queries.ts'
 
-/** Returns the timer that began a member's latest campaign, if one did, and whether no campaign began while it ran. */
+/** Returns the timer that began a member's latest campaign, if one did, and whether that campaign says it was first. */
 export function findCampaignStart(
   sim: Simulation,
   member: Name,
@@ -19,14 +19,33 @@ export function findCampaignStart(
   // A won pre-vote starts the second half of the same campaign.
   const first = own.findLast((event) => event.kind === 'campaign' && !findInStep(event, 'election'))
   const fired = first && findInStep(first, 'timer-fired')
-  if (fired?.kind !== 'timer-fired') return { fired: undefined, isFirst: false }
-  const since = fired.at - (fired.timers.find((timer) => timer.member === member)?.timeout ?? NaN)
   return {
-    fired,
-    isFirst:
-      sim.members.length > 1 &&
-      !events.some(({ kind, at, id }) => kind === 'campaign' && at >= since && id < fired.id),
+    fired: fired?.kind === 'timer-fired' ? fired : undefined,
+    isFirst: first?.kind === 'campaign' && first.isFirst === true,
   }
+}
+
+/** Checks that the first to time out had a timer, and that no member it can reach has campaigned since it heard a leader. */
+export function verifyFirst(campaign: TraceEventOf<'campaign'>, { sim }: ClaimCheckEvidence): boolean {
+  const { member, id } = campaign
+  const { fired, isFirst } = findCampaignStart(sim, member)
+  if (isFirst !== (campaign.isFirst === true)) return false
+  if (!isFirst || fired === undefined || comparePos(fired, campaign) !== 0)
+    return !isFirst || fired !== undefined
+  const earlier = sim.trace.since(0).filter((event) => event.id < Math.min(id, fired.id))
+  const heard = earlier.findLast(
+    (event) =>
+      event.kind === 'received' &&
+      event.to === member &&
+      ['MsgHeartbeat', 'MsgApp', 'MsgSnap'].includes(event.type),
+  )
+  return !earlier.some(
+    (event) =>
+      event.kind === 'campaign' &&
+      event.id > (heard?.id ?? -1) &&
+      !sim.links.isCut(event.member, member) &&
+      !sim.links.isCut(member, event.member),
+  )
 }
 
 /** Checks the timers that an event lists against the members' state before its step. */
@@ -66,9 +85,10 @@ export function verifyRace({ member, start, rows }: ElectionRace, seen: ClaimChe
       timer?.timeout === drawn?.timeout &&
       timer?.left === drawn?.left &&
       hasStartedLater ===
-        (isFirst && timer !== null && timer.left > 0 && timer.timeout <= (rows[0]?.timer?.timeout ?? 0)) &&
+        (timer !== null && timer.left > 0 && timer.timeout <= (rows[0]?.timer?.timeout ?? 0)) &&
       (was === null || (was.lastIndex === last.index && was.lastTerm === last.term)) &&
       (!isTooFarBehind || raft?.votersOutgoing.length !== 0 || supporters.length < raft.quorum) &&
+      !(isTooFarBehind && name === member && raft?.role === 'leader') &&
       verifyVote(name, vote, member, seen)
     )
   }
