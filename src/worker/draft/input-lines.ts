@@ -3,7 +3,7 @@ import { quote } from 'shlex'
 import { parseId64 } from '../../base/id64.ts'
 import { USER_CLIENT_NAME } from '../../model/input/client-name.ts'
 import type { ClientRequest } from '../../model/input/client-request.ts'
-import { formatRequestForShell } from '../../model/input/command-text.ts'
+import { formatRequestAsEtcdctl, formatRequestForShell } from '../../model/input/command-text.ts'
 import { formatInputAsLabLine } from '../../model/input/input-line.ts'
 import type { Input } from '../../model/input/input.ts'
 import { formatPos, posAtEndOfInstant, type Pos } from '../../model/position.ts'
@@ -21,10 +21,12 @@ const COMMAND_VERBS =
 export function formatInputLine({ input, before }: ObservedInput, isOnPlayground: boolean): string | null {
   if (input.kind !== 'client') return formatInputAsLabLine(input)
   const { client, request, to, token, timeoutMicros } = input
-  const command = token === undefined ? formatCommand(request, before) : null
+  const pipe = formatTxnInput(request)
+  const command = token !== undefined ? null : pipe === null ? formatCommand(request, before) : 'txn'
   if (command === null) return null
   const endpoints = to.join(',')
   return [
+    ...(pipe === null ? [] : [pipe]),
     ...(client === USER_CLIENT_NAME ? [] : [`as ${client}`]),
     'etcdctl',
     ...(isOnPlayground && endpoints === before.leader()?.name ? [] : [`--endpoints=${quote(endpoints)}`]),
@@ -33,6 +35,14 @@ export function formatInputLine({ input, before }: ObservedInput, isOnPlayground
       : [`--command-timeout=${timeoutMicros / 1000}ms`]),
     command,
   ].join(' ')
+}
+
+/** Formats the start of a pipe with a transaction that only puts plain words. Null for any other request. */
+function formatTxnInput(request: ClientRequest): string | null {
+  if (request.verb !== 'txn' || request.compare.length + request.failure.length > 0) return null
+  const lines = request.success.map((one) => formatRequestAsEtcdctl(one))
+  const isPlain = lines.length > 0 && lines.every((line) => /^put \w+ \w+$/.test(line))
+  return isPlain ? `printf '\\n${lines.join('\\n')}\\n\\n\\n' |` : null
 }
 
 /** Formats etcdctl's arguments, quoted for a shell, and with `$name` or `$lease` for an ID. */
