@@ -158,11 +158,7 @@ test('a figure without a still prints its title, and once it has run its picture
   await expect(locateFrame(figure).getByTestId('stage')).toBeVisible()
 })
 
-test('running figures have distinct titles, keep their alternative text, and fit a short window', async ({
-  page,
-  site,
-}) => {
-  await page.setViewportSize({ width: 640, height: 360 })
+test('running figures have distinct titles, and keep their alternative text', async ({ page, site }) => {
   await openHostPage(page, site, `${FIGURE}<etcd-scope playground></etcd-scope>`)
   await expect(page.locator('etcd-scope iframe').first()).toHaveAttribute('title', 'etcd: An election')
   await expect(page.locator('etcd-scope iframe').last()).toHaveAttribute(
@@ -170,7 +166,6 @@ test('running figures have distinct titles, keep their alternative text, and fit
     'etcd: Cluster · Playground',
   )
   await expect(page.getByRole('img', { name: 'An election.' })).toBeAttached()
-  await expect(page.locator('etcd-scope').first()).toBeInViewport({ ratio: 1 })
 })
 
 test('a running figure keeps the system’s theme in forced colors, and prints as its still', async ({

@@ -30,7 +30,7 @@ export const STARTS_AT_STILL = '[playground],[exercise]'
  * An SVG still gets the whole box, in which it keeps its proportions itself, so that it can choose its layout.
  * Only the script can tell the page's theme, so without it the still follows the system's, on a matching background.
  * A story's ending is hidden while the script is on its way, but not forever, because the script may be blocked.
- * A figure fits a short window, below a site's sticky header.
+ * A figure fits a phone in landscape, below a site's sticky header. With a mouse it keeps its height, so zooming enlarges it.
  */
 const LAYOUT = `:where(etcd-scope:not([hidden])){${STYLE_SHEET_MARKER}:1;display:block;position:relative;margin:1.5em 0;break-inside:avoid}
 etcd-scope img{position:absolute!important;inset:0!important;width:100%!important;height:calc(100% - 44px)!important;max-width:none!important;max-height:none!important;margin:0!important;padding:0!important;border:0!important;box-shadow:none!important;object-fit:contain}
@@ -38,7 +38,7 @@ etcd-scope img[src$=".svg"]{object-fit:fill}
 @media screen and (scripting:none){etcd-scope img{color-scheme:light dark;background:Canvas}}
 @media screen and (scripting:enabled){etcd-scope:not(:defined,${STARTS_AT_STILL}) img{animation:etcdscope-wait 4s}}
 @keyframes etcdscope-wait{from,to{opacity:0}}
-@media screen{:where(etcd-scope){max-height:max(256px,100svh - 64px)}}
+@media screen and (pointer:coarse){:where(etcd-scope){max-height:max(256px,100svh - 64px)}}
 @media print{etcd-scope img{color-scheme:light}}
 :where([data-etcdscope]:not(html)){padding:0 .4em;border:0;border-radius:4px;background:#8883;color:inherit;font:inherit;cursor:pointer}`
 

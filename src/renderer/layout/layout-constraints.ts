@@ -8,6 +8,8 @@ export interface StageSize {
   /** Whether the stage is in presentation mode, which has a larger minimum font size. */
   readonly isPresenting?: boolean
   readonly arrangement?: MemberArrangement
+  /** The height in pixels of the window, if the stage fills what the page's bars leave of it. */
+  readonly windowHeight?: number
 }
 
 export interface StageLayoutParams {

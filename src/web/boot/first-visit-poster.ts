@@ -26,14 +26,19 @@ export function showFirstVisitPoster(): void {
 
 /** Returns SVG with each member where a stage of this size places it. The boot script is too small for the renderer. */
 function drawMembers({ width, height }: DOMRect): string {
-  const size = { width: Math.floor(width), height: Math.floor(height) }
+  const hasPageColumn = width < innerWidth && innerWidth >= WIDTHS.desktop
+  const size = {
+    width: Math.floor(width),
+    height: Math.floor(height),
+    windowHeight: hasPageColumn ? innerHeight : 0,
+  }
   const reserved = listReservedBoxes(size, { hasStatus: true, hasTabs: true, hasNotation: false })
   const layout = layoutStage({
     members: MEMBERS,
     groups: null,
     size,
     reserved,
-    hasPageColumn: width < innerWidth && innerWidth >= WIDTHS.desktop,
+    hasPageColumn,
   })
   const { timer, name: label } = measureDisc(layout, () => true)
   const drawMember = (name: string) => [

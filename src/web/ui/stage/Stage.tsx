@@ -29,7 +29,7 @@ import type { AppSelection } from '../../session/store/app-state.ts'
 import { toLocalPoint, useElementSize } from '../kit/use-size.ts'
 import { useEmphasis } from '../shared/use-emphasis.ts'
 import { HANDHELD_MEDIA_QUERY, SHORT_EMBED_MEDIA_QUERY } from '../kit/breakpoints.ts'
-import { useMediaQuery } from '../kit/use-media.ts'
+import { useMediaQuery, useViewport } from '../kit/use-media.ts'
 import { ActivityStrip, FloatingMemberCard, InsideControls, LogsControls, MemberMenus } from './deferred.ts'
 import { InFlightMessageButtons, StageHitTargets, HealButton, boxStyle } from './controls/StageHitTargets.tsx'
 import { registerStageCapture } from './drawing-capture.ts'
@@ -82,9 +82,12 @@ const HANDLE_ROOM = 40
 export function Stage({ isHalf = false }: { readonly isHalf?: boolean }) {
   const { canAct, isProjected: isPresenting, ownsWindow } = useCapabilities()
   const { ref, size: measured } = useElementSize<HTMLDivElement>()
+  const hasColumn = use(ColumnContext)
+  const windowHeight = useViewport().height
   const size = useMemo(
-    () => (isPresenting ? { ...measured, isPresenting } : measured),
-    [measured, isPresenting],
+    () =>
+      isPresenting ? { ...measured, isPresenting } : hasColumn ? { ...measured, windowHeight } : measured,
+    [measured, isPresenting, hasColumn, windowHeight],
   )
   const isShortEmbed = useMediaQuery(SHORT_EMBED_MEDIA_QUERY) && !ownsWindow
   const isInside = useApp(({ view }) => view.stage.member !== null)
@@ -95,7 +98,6 @@ export function Stage({ isHalf = false }: { readonly isHalf?: boolean }) {
   const selected = useApp(({ view }) => view.selection)
   const isHandheld = useMediaQuery(HANDHELD_MEDIA_QUERY) && ownsWindow
   const isRing = useApp((state) => selectDrawnView(state).kind === 'cluster')
-  const hasColumn = use(ColumnContext)
   const hasCardPlace = hasColumn || (isRing && !isHandheld && size.width >= WIDE_STAGE_WIDTH)
   return (
     <div className={styles.frame} data-overflows={(hasColumn && isRing) || undefined}>
