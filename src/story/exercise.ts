@@ -44,6 +44,27 @@ export interface DueScriptLine {
 export interface GoalText {
   readonly text: string
   readonly syntax: StoryConditionAst
+  /** The author's own words for the goal that this condition is a part of. */
+  readonly label?: string
+}
+
+/**
+ * Returns the goals as a student sees them. The conditions with one label are one item, which is reached when all of them
+ * are. A condition that two goals share is listed once, for the later goal.
+ */
+export function listGoalItems(
+  goals: readonly GoalText[],
+  format: (goal: GoalText) => string,
+  reached: readonly boolean[] = [],
+): readonly { readonly text: string; readonly isReached: boolean }[] {
+  const items = new Map<string, boolean>()
+  for (const [i, goal] of goals.entries()) {
+    const text = goal.label ?? format(goal)
+    const isRestReached = goal.label === undefined || items.get(text) !== false
+    items.delete(text)
+    items.set(text, isRestReached && reached[i] === true)
+  }
+  return [...items].map(([text, isReached]) => ({ text, isReached }))
 }
 
 /** The run in a submission link. */

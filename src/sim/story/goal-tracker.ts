@@ -61,7 +61,7 @@ export class ExerciseGoalTracker {
   }
 }
 
-export function goalConditions({ goals }: Pick<StoryOutline, 'goals'>): readonly StoryCondition[] {
+function goalConditions({ goals }: Pick<StoryOutline, 'goals'>): readonly StoryCondition[] {
   return goals.flatMap(({ action }) => (action.kind === 'goal' ? [action.condition] : []))
 }
 

@@ -2,7 +2,7 @@ import { listExerciseControls } from '../../story/page/exercise-outline.ts'
 import { defined } from '../../base/assert.ts'
 import { ok, err, type Result } from '../../base/result.ts'
 import type { EtcdRelease } from '../../model/releases/releases.ts'
-import { goalConditions, splitGoalConjuncts } from './goal-tracker.ts'
+import { splitGoalConjuncts } from './goal-tracker.ts'
 import {
   buildStoryOutline,
   type StoryBranchOutline,
@@ -333,9 +333,15 @@ function buildAssignment(outline: StoryOutline, run: PlaythroughResult | undefin
   if (!run.captions.has(steps.at(-1)?.caption ?? -1))
     throw new StoryError(goals[0]?.line ?? 1, 'the task is missing: write it in a paragraph after this block')
   return {
-    goals: goalConditions(outline)
-      .flatMap(splitGoalConjuncts)
-      .map(({ text, syntax }) => ({ text, syntax })),
+    goals: goals.flatMap(({ action }) =>
+      action.kind === 'goal'
+        ? splitGoalConjuncts(action.condition).map(({ text, syntax }) => ({
+            text,
+            syntax,
+            ...(action.label !== undefined && { label: action.label }),
+          }))
+        : [],
+    ),
     hints,
     free: freeSettings,
     buttons,

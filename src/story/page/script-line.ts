@@ -32,7 +32,9 @@ export type StoryLineAction =
   | ({ readonly kind: 'at' } & RecordedInputLine)
   /** Advances a recorded session to the end of its next command that starts with `prefix`, or with `&` to its start. */
   | { readonly kind: 'replay'; readonly prefix: string; readonly isBackground: boolean }
-  | { readonly kind: 'wait' | 'check' | 'goal'; readonly condition: StoryCondition }
+  | { readonly kind: 'wait' | 'check'; readonly condition: StoryCondition }
+  /** `label` has the author's own words, which students see in place of the condition. */
+  | { readonly kind: 'goal'; readonly condition: StoryCondition; readonly label?: string }
   | { readonly kind: 'show'; readonly shown: StorySideViewSpec }
   | { readonly kind: 'layers'; readonly layers: CaptionLayers['layers'] }
   | { readonly kind: 'explain'; readonly part: CaptionLayers['explains'] }
@@ -93,10 +95,8 @@ function actionOf(text: string, line: number): StoryLineAction {
     LAB_WAIT_FORMS.test(spaced) || (WAIT_FOR_ENTRY.test(spaced) && !ANY_MEMBER.test(words[1] ?? ''))
   if (verb === 'wait' && words[0] === 'until' && !isLabWait)
     return { kind: 'wait', condition: parseStoryCondition(words.slice(1).join(' ')) }
-  // A user's run has no script lines to measure from.
-  if (verb === 'goal' && /(^| )seconds since /.test(rest))
-    throw new StoryError(line, 'a goal cannot ask for "seconds since": name what has to be true')
-  if (verb === 'check' || verb === 'goal') return { kind: verb, condition: parseStoryCondition(rest) }
+  if (verb === 'goal') return parseGoal(rest, line)
+  if (verb === 'check') return { kind: verb, condition: parseStoryCondition(rest) }
   if (verb === 'at') {
     const recorded = parseRecordedInputLine(text.slice(verb.length).trim(), line)
     if (recorded.ok) return { kind: 'at', ...recorded.value }
@@ -135,6 +135,38 @@ function actionOf(text: string, line: number): StoryLineAction {
     return { kind: 'after', after: after.value, line: labLine(later, line) }
   }
   return { kind: 'lab', line: labLine(text, line, SUGGESTED_VERBS) }
+}
+
+const MAX_GOAL_LABEL_LENGTH = 120
+
+/** Parses `n2 leads` or `Move the leader: n2 leads`. A text that is a condition as a whole has no label. */
+function parseGoal(text: string, line: number): StoryLineAction {
+  const parse = (condition: string): StoryCondition => {
+    // A user's run has no script lines to measure from.
+    if (/(^| )seconds since /.test(condition))
+      throw new StoryError(line, 'a goal cannot ask for "seconds since": name what has to be true')
+    return parseStoryCondition(condition)
+  }
+  try {
+    return { kind: 'goal', condition: parse(text) }
+  } catch (error) {
+    const split = splitGoalLabel(text)
+    if (split === null) throw error
+    if (split.label === '' || split.label.length > MAX_GOAL_LABEL_LENGTH)
+      throw new StoryError(line, `a goal's label has 1 to ${MAX_GOAL_LABEL_LENGTH} characters`)
+    return { kind: 'goal', label: split.label, condition: parse(split.condition) }
+  }
+}
+
+/** Splits a goal at its last colon that is not in a condition's quotes, or returns null if it has none. */
+function splitGoalLabel(text: string): { readonly label: string; readonly condition: string } | null {
+  let isQuoted = false
+  for (let i = text.length - 1; i >= 0; i--) {
+    if (text[i] === '"') isQuoted = !isQuoted
+    else if (!isQuoted && (text[i] === '：' || text.startsWith(': ', i)))
+      return { label: text.slice(0, i).trim(), condition: text.slice(i + 1).trim() }
+  }
+  return null
 }
 
 function parseSet(text: string, words: readonly string[], line: number): StoryLineAction {

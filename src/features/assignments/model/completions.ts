@@ -57,7 +57,8 @@ export function labLineCompletions(
       rest,
       ['seed', ...CLUSTER_SETTING_KEYS].map((key) => (key === 'etcd-defaults' ? key : `${key}=`)),
     )
-  const prefix = rest.replace(/^(.* (and|or) +)?(not +)?/, '')
+  const condition = verb === 'goal' ? rest.replace(/^[^"]*(: |：)/, '').trimStart() : rest
+  const prefix = condition.replace(/^(.* (and|or) +)?(not +)?/, '')
   const subject = prefix.includes(' ') ? parseConditionSubject(splitConditionWords(prefix) ?? []) : null
   // The first word of `term of n1` could be a name too.
   const isKnown = (name: string): boolean =>

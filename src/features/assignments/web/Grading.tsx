@@ -182,7 +182,9 @@ function AssignmentResults({
               )}
             </th>
             {goals.map((goal, index) => (
-              <th key={index}>{getLanguagePack(t.lang).formatGoal(goal)}</th>
+              <th key={index} title={goal.label}>
+                {getLanguagePack(t.lang).formatGoal(goal)}
+              </th>
             ))}
             <th>{t('at')}</th>
             <th>{t('actions')}</th>

@@ -13,6 +13,7 @@ import { formatUrlHash, replayToUrlFields } from '../../../web/session/url/forma
 import { writeBrowserStorage, readBrowserStorage } from '../../../web/session/store/browser-storage.ts'
 import type { AssignmentSolutionSummary } from '../model/solution-summary.ts'
 import { parseAuthorName, MAX_STUDENT_NAME_LENGTH } from '../../../story/story-ref.ts'
+import { listGoalItems } from '../../../story/exercise.ts'
 import type { StoryProse } from '../../../story/page/page.ts'
 import controls from '../../../web/ui/kit/controls.module.css'
 import { RichText } from '../../../web/ui/shared/RichText.tsx'
@@ -107,7 +108,11 @@ export function AssignmentBrief() {
       <dl>
         <div>
           <dt>{t('goal')}</dt>
-          <dd>{story?.task?.goals.map(getLanguagePack(t.lang).formatGoal).join(' · ')}</dd>
+          <dd>
+            {listGoalItems(story?.task?.goals ?? [], getLanguagePack(t.lang).formatGoal)
+              .map(({ text }) => text)
+              .join(' · ')}
+          </dd>
         </div>
         <div>
           <dt>{t('youHave')}</dt>

@@ -6,6 +6,7 @@ import { proseToTextParts } from '../../../i18n/prose-parts.ts'
 import { type StoryState, isAttemptingTask, selectDeadEnd } from '../../session/story/story-state.ts'
 import type { AppState } from '../../session/store/app-state.ts'
 import { useLiveMode } from '../kit/use-live-mode.ts'
+import { listGoalItems } from '../../../story/exercise.ts'
 import { useT } from '../kit/use-t.ts'
 import {
   useApp,
@@ -116,8 +117,7 @@ export function ExerciseStrip({ now, guide, children }: ExerciseProps & { readon
         </div>
         {!isSolved && (
           <GoalChecklist
-            labels={goals.map(getLanguagePack(story?.lang ?? t.lang).formatGoal)}
-            reached={goalsReached}
+            items={listGoalItems(goals, getLanguagePack(story?.lang ?? t.lang).formatGoal, goalsReached)}
           />
         )}
       </div>
@@ -175,30 +175,20 @@ function describeLogDeadEnd(deadEnd: ExerciseDeadEnd, t: CatalogTranslator<'guid
 }
 
 /** Checklist of the goal's conditions. Each is checked while it holds, and all must hold at the same moment. */
-function GoalChecklist({
-  labels,
-  reached,
-}: {
-  readonly labels: readonly string[]
-  readonly reached: readonly boolean[]
-}) {
+function GoalChecklist({ items }: { readonly items: ReturnType<typeof listGoalItems> }) {
   const t = useT('guide')
   return (
     <ul className={styles.goals}>
-      {/* List a condition shared by two goals only once. */}
-      {labels.map(
-        (one, i) =>
-          labels.lastIndexOf(one) === i && (
-            <li key={i} data-reached={reached[i] ?? false}>
-              {reached[i] === true ? (
-                <Check size={18} role="img" aria-label={t('goalReached')} />
-              ) : (
-                <Circle size={18} role="img" aria-label={t('goalOpen')} />
-              )}
-              <span>{one}</span>
-            </li>
-          ),
-      )}
+      {items.map(({ text, isReached }) => (
+        <li key={text} data-reached={isReached}>
+          {isReached ? (
+            <Check size={18} role="img" aria-label={t('goalReached')} />
+          ) : (
+            <Circle size={18} role="img" aria-label={t('goalOpen')} />
+          )}
+          <span>{text}</span>
+        </li>
+      ))}
     </ul>
   )
 }

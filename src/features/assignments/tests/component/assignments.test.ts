@@ -46,6 +46,16 @@ async function copyLink(page: Page, name: string): Promise<string> {
   return page.readClipboard()
 }
 
+test('a student sees the words of a goal, and not its condition', async () => {
+  const text =
+    '# Down\n\n~~~lab\ncrash n2\nwait 1s\ngoal Repair <b>it</b>: n2 is up and somebody leads\n~~~\n\nGo.\n'
+  const page = await openPage(`#story=${compressTextForUrl(text)}`, STILL)
+  expect(page.getByText('Repair <b>it</b>')).toBeVisible()
+  await clickButton(page, 'Begin')
+  expect(page.document.body).toHaveTextContent('Repair <b>it</b>')
+  expect(page.document.body).not.toHaveTextContent('n2 is up')
+})
+
 test('an assignment is written in the script editor, solved from its link, submitted and graded', async () => {
   const page = await openEditor()
   await writeScript(page, ONE_RESTART_ASSIGNMENT)
