@@ -81,13 +81,30 @@ export function articlePath(name: string, lang: Lang): string {
   return `guide/${lang}/${name}.html`
 }
 
-/** Returns a story's file name in `guide/en`, without its folder and `.md`. Empty for a user-written story. */
-export function storyRefToPageName({ kind, id }: StoryUrlRef): string {
-  return kind === 'story' ? '' : PREFIXES[kind] + id
+/** In a playlist, a user-written story's name is this prefix and its encoded text. No built-in name has a dot. */
+const OWN_STORY_PREFIX = 'story.'
+
+/** Returns whether a name in a playlist is a user-written story. */
+export function isOwnStory(name: string): boolean {
+  return name.startsWith(OWN_STORY_PREFIX)
 }
 
-/** Returns the URL reference for a built-in page name. */
+/** The limits of a custom playlist: its user-written stories, and the characters that it takes in a link. */
+export const PLAYLIST_LIMITS = { ownStories: 10, length: 30_000 }
+
+export function fitsPlaylistLimits(list: string): boolean {
+  const { ownStories, length } = PLAYLIST_LIMITS
+  return list.length <= length && list.split(',').filter(isOwnStory).length <= ownStories
+}
+
+/** Returns a story's name in a playlist. For a built-in one, that is its file name without the folder and `.md`. */
+export function storyRefToPageName({ kind, id }: StoryUrlRef): string {
+  return (kind === 'story' ? OWN_STORY_PREFIX : PREFIXES[kind]) + id
+}
+
+/** Returns the URL reference for a name from `storyRefToPageName`. */
 export function pageNameToStoryRef(name: string): StoryUrlRef {
+  if (isOwnStory(name)) return { kind: 'story', id: name.slice(OWN_STORY_PREFIX.length) }
   const kinds = Object.keys(PREFIXES) as readonly (keyof typeof PREFIXES)[]
   const kind = kinds.find((one) => name.startsWith(PREFIXES[one])) ?? 'scene'
   return { kind, id: name.slice(PREFIXES[kind].length) }

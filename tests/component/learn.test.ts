@@ -210,6 +210,8 @@ test('Teach leads with the lecture, and a copy of it can be edited and presented
   expect(readTexts(page.getAllByRole('heading', { level: 3 }))).toEqual([storyTitle('raft-lecture')])
   await clickButton(page, /Custom playlist/)
   const editor = within(page.getByRole('dialog'))
+  expect(editor.queryAllByRole('listitem')).toEqual([])
+  await page.user.selectOptions(editor.getByRole('combobox'), 'raft-lecture')
   await page.user.selectOptions(editor.getByRole('combobox'), 'space-quota')
   const titles = readTexts(editor.getAllByRole('listitem'))
   await page.user.click(editor.getAllByRole('button', { name: /^Remove: / })[1]!)

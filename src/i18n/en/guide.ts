@@ -90,6 +90,16 @@ export const guide = {
   earlier: (p: { title: string }) => `Move up: ${p.title}`,
   leaveOut: (p: { title: string }) => `Remove: ${p.title}`,
   addStory: 'Add a story…',
+  playlistEmpty: 'Add built-in stories or your own. The playlist is stored in its link.',
+  wholeLecture: 'All the stories of the lecture',
+  ownStory: 'Your own story: paste its link or its Markdown',
+  addOwnStory: 'Add',
+  notAStory: 'This is neither a story nor a whole link to one.',
+  hasSolution:
+    'Students could read this exercise’s solution. Remove it, or paste the link from the story editor.',
+  storyFails: 'This story does not play. The story editor shows the line at fault.',
+  playlistFull: (p: { ownStories: number; length: number }) =>
+    `A playlist holds at most ${p.ownStories} stories of your own, and ${p.length} characters in its link.`,
   copyLink: 'Copy link',
   present: 'Present',
   archived: (p: { version: number }) =>

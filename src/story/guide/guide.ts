@@ -3,7 +3,15 @@ import { ok, err, type Result } from '../../base/result.ts'
 import { decompressTextFromUrl } from '../../model/recording/text-link.ts'
 import type { StoryProse } from '../page/page.ts'
 import { phraseSimilarity } from '../conditions/syntax.ts'
-import { LECTURE_PAGE, storyRefToPageName, pageNameToStoryRef, type StoryUrlRef } from '../story-ref.ts'
+import {
+  fitsPlaylistLimits,
+  isOwnStory,
+  LECTURE_PAGE,
+  PLAYLIST_LIMITS,
+  storyRefToPageName,
+  pageNameToStoryRef,
+  type StoryUrlRef,
+} from '../story-ref.ts'
 
 /** The built-in guide in one language: the pages in `guide/<lang>`, in the order given by `index.md`. */
 export interface Guide {
@@ -63,11 +71,29 @@ export function findTitle(text: string): string | undefined {
   return /^# (.+)$/m.exec(text)?.[1]?.replaceAll('`', '')
 }
 
-/** Returns the stories of a playlist in order, or none if it does not exist. */
+/** The user-written stories that were decoded last, by name, because a playlist is listed on every render. */
+const OWN_STORIES = new Map<string, Pick<GuidePageInfo, 'title' | 'text'> | undefined>()
+
+/** Returns the built-in or user-written story that a name in a playlist stands for, or undefined if it is none. */
+export function findPlaylistStory(
+  guide: Guide,
+  name: string,
+): Pick<GuidePageInfo, 'title' | 'text'> | undefined {
+  const card = guide.cards.get(name)
+  if (!isOwnStory(name)) return card?.links === null ? card : undefined
+  if (!OWN_STORIES.has(name)) {
+    if (OWN_STORIES.size >= 2 * PLAYLIST_LIMITS.ownStories) OWN_STORIES.clear()
+    const page = decodeStoryFromUrl(pageNameToStoryRef(name))
+    const text = page.ok ? page.value.text : undefined
+    OWN_STORIES.set(name, text === undefined ? text : { title: findTitle(text)?.slice(0, 200) ?? '…', text })
+  }
+  return OWN_STORIES.get(name)
+}
+
+/** Returns the stories of a playlist in order, or none if it does not exist or is over the limits. */
 export function getPlaylistLinks(guide: Guide, list: string | undefined): readonly GuideLink[] {
-  if (list === undefined) return []
-  const pages = list.split(',').flatMap((name) => guide.cards.get(name) ?? [])
-  const names = pages.filter(({ links }) => links === null).map(({ name }) => name)
+  if (list === undefined || !fitsPlaylistLimits(list)) return []
+  const names = list.split(',').filter((name) => findPlaylistStory(guide, name) !== undefined)
   return (
     guide.cards.get(list)?.links ?? names.map((name) => ({ name, annotation: '', minutes: 0, below: null }))
   )
@@ -75,7 +101,9 @@ export function getPlaylistLinks(guide: Guide, list: string | undefined): readon
 
 /** Returns the names in a custom playlist that are not stories, and that `getPlaylistLinks` therefore leaves out. */
 export function listUnknownPlaylistNames(guide: Guide, list: string): readonly string[] {
-  return guide.cards.has(list) ? [] : list.split(',').filter((name) => guide.cards.get(name)?.links !== null)
+  return guide.cards.has(list) || !fitsPlaylistLimits(list)
+    ? []
+    : list.split(',').filter((name) => findPlaylistStory(guide, name) === undefined)
 }
 
 function isLesson({ name }: GuideLink): boolean {
@@ -140,7 +168,7 @@ export function findStoryMarkdown(guide: Guide, source: StoryUrlRef): Result<Sto
   if (isList) {
     const list = source.id === '' ? (source.list ?? '') : source.id
     const [first] = getPlaylistLinks(guide, list)
-    if (first === undefined) return err(`there is no playlist "${list}"`)
+    if (first === undefined) return err(`there is no playlist "${list.slice(0, 80)}"`)
     return findStoryMarkdown(guide, { ...pageNameToStoryRef(first.name), list })
   }
   const card = guide.cards.get(storyRefToPageName(source))

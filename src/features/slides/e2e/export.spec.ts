@@ -113,8 +113,7 @@ test('a playlist prints as a 16:9 PDF with a page per step', async ({ page, site
   const kept = IS_NIGHTLY_SCALE ? lecture : ['single-server', 'write-path', 'figure-7']
   await page.getByRole('button', { name: 'Custom playlist' }).click()
   const editor = page.getByRole('dialog')
-  for (const name of lecture.filter((one) => !kept.includes(one)))
-    await editor.getByLabel(`Remove: ${storyTitle(name)}`).dispatchEvent('click')
+  for (const name of kept) await editor.getByRole('combobox').selectOption(name)
   await editor.getByRole('button', { name: 'Slides (PDF)' }).click()
   await expect(page.getByRole('button', { name: 'Save as PDF' })).toBeEnabled()
   const steps = kept.flatMap((name) => playBuiltInStory(name).steps)

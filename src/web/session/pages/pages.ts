@@ -139,12 +139,7 @@ export function storyRefFromUrlHash(state: UrlHashParams): StoryUrlRef | null {
   const list = state.playlist === null ? {} : { list: state.playlist }
   for (const kind of STORY_KINDS) {
     const id = state[kind]
-    if (id !== null)
-      return withExerciseVersion(
-        { kind, id, ...(kind !== 'story' && list) },
-        state.exerciseVersion,
-        state.recording,
-      )
+    if (id !== null) return withExerciseVersion({ kind, id, ...list }, state.exerciseVersion, state.recording)
   }
   return state.playlist === null ? null : { kind: 'scene', id: '', ...list }
 }

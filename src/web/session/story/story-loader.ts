@@ -72,7 +72,7 @@ export async function loadAndSimulateStory(
     text: found.text,
     seed: attempt?.seed ?? SEED,
     settings,
-    untrusted: source.kind === 'story',
+    untrusted: found.source.kind === 'story',
     linkBase,
     withSolution: isFigure,
     session: prebuilt?.session ?? (await loadRecordedSession(found.text)),
@@ -109,7 +109,9 @@ async function dropUnknownStories(
   if (list === undefined || list === LECTURE_PAGE) return source
   const unknown = listUnknownPlaylistNames(await loadGuide(lang), list)
   if (unknown.length === 0) return source
-  const all = unknown.slice(0, MAX_REPORTED_NAMES).map((name) => ({ why: 'skipped-story', name }) as const)
+  const all = unknown
+    .slice(0, MAX_REPORTED_NAMES)
+    .map((name) => ({ why: 'skipped-story', name: name.slice(0, 80) }) as const)
   // Like a URL's other errors, this notice outlasts the loading of the story's run.
   notices.showError({ why: 'several', all })
   const known = list.split(',').filter((name) => !unknown.includes(name))

@@ -1,4 +1,5 @@
 import type { Session } from '../session.ts'
+import { isOwnStory } from '../../../story/story-ref.ts'
 import { saveGuideProgress } from '../store/progress.ts'
 import { isTermsExercise } from './story-state.ts'
 import { readCapabilities } from '../capabilities.ts'
@@ -10,6 +11,8 @@ const TERMS_EXERCISE_TEMPO = 2
 export function trackProgress(session: Session): void {
   session.story.subscribe(({ context: { source, story, step, solved } }) => {
     if (source === null || source.kind === 'story' || source.kind === 'demo' || story === null) return
+    // *Continue* must not lead into the stories of someone's link.
+    if (source.list?.split(',').some(isOwnStory) === true) return
     // A figure in someone's page is not a place to come back to.
     if (!readCapabilities(session).canNavigate) return
     saveGuideProgress(source, step, story.task === null ? step === story.steps.length - 1 : solved !== null)

@@ -14,6 +14,12 @@ import {
   type Lock,
   PARTIAL_LOCKS,
 } from '../store/app-state.ts'
+import {
+  fitsPlaylistLimits,
+  isOwnStory,
+  pageNameToStoryRef,
+  PLAYLIST_LIMITS,
+} from '../../../story/story-ref.ts'
 
 type UrlParseResult<T> = Result<T, UrlError>
 
@@ -67,14 +73,23 @@ export const NAME = plain<string>((text) =>
   /^[\w-]{1,80}$/.test(text) ? ok(text) : err({ is: 'message', text: 'expected a name, like two-leaders' }),
 )
 
-/** One or more `NAME`s, separated by commas. */
-export const NAMES = plain<string>(
-  (text) =>
+/** One or more `NAME`s or user-written stories, separated by commas. */
+export const PLAYLIST = plain<string>((text) => {
+  const { ownStories, length } = PLAYLIST_LIMITS
+  if (!fitsPlaylistLimits(text))
+    return err({
+      is: 'message',
+      text: `expected at most ${ownStories} stories of your own, and ${length} characters`,
+    })
+  const parseName = (name: string) =>
+    isOwnStory(name) ? ENCODED_STORY.parse(pageNameToStoryRef(name).id) : NAME.parse(name)
+  return (
     text
       .split(',')
-      .map((name) => NAME.parse(name))
-      .find((name) => !name.ok) ?? ok(text),
-)
+      .map(parseName)
+      .find((name) => !name.ok) ?? ok(text)
+  )
+})
 
 /** Only the character set is checked. The story is decoded when it is played. */
 export const ENCODED_STORY = plain<string>((text) =>

@@ -17,11 +17,11 @@ import {
   MEMBER,
   MEMBERS,
   NAME,
-  NAMES,
   oneOf,
   ORIGINS,
   PANEL,
   plain,
+  PLAYLIST,
   POSITION,
   SELECTION,
   SPEED,
@@ -72,7 +72,7 @@ const URL_KEYS = {
   /** The name of a page that has no keys of its own. */
   page: key('page', NAME),
   /** A playlist page's name, or comma-separated story names. Without `scene`, its first story opens. */
-  playlist: key('playlist', NAMES),
+  playlist: key('playlist', PLAYLIST),
   scene: key('scene', NAME),
   lesson: key('lesson', NAME),
   /** With a recording, the link is a user's attempt at the exercise. */

@@ -61,13 +61,7 @@ export function LectureCard({ guide }: { readonly guide: Guide }) {
           <StoryList links={links} guide={guide} playlist={LECTURE_PAGE} />
         </div>
       )}
-      {isEditing && (
-        <PlaylistEditor
-          from={links.map(({ name }) => name)}
-          guide={guide}
-          onClose={() => setEditing(false)}
-        />
-      )}
+      {isEditing && <PlaylistEditor guide={guide} onClose={() => setEditing(false)} />}
     </section>
   )
 }

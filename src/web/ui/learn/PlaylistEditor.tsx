@@ -1,38 +1,50 @@
 import { ArrowUp, X } from 'lucide-react'
 import { useState } from 'react'
+import { create } from 'zustand'
 
 import { formatHashParams } from '../../../base/hash-params.ts'
 import { useT } from '../kit/use-t.ts'
 import { useSession } from '../../session/session-context.tsx'
-import { listStorySections, type Guide } from '../../../story/guide/guide.ts'
+import {
+  findPlaylistStory,
+  getPlaylistLinks,
+  listStorySections,
+  type Guide,
+} from '../../../story/guide/guide.ts'
+import { fitsPlaylistLimits, LECTURE_PAGE, PLAYLIST_LIMITS } from '../../../story/story-ref.ts'
 import controls from '../kit/controls.module.css'
 import { copyText } from '../shared/links.ts'
 import { Dialog } from '../shared/Dialog.tsx'
 import { setPresentationMode } from '../shared/session-actions.ts'
+import { OwnStoryField } from './OwnStoryField.tsx'
 import styles from './PlaylistEditor.module.css'
 import { CommandButtons } from '../shared/commands.tsx'
+
+/** The playlist outlives the dialog, so that it is still there after a rehearsal. */
+const useDraft = create<{ readonly names: readonly string[] }>(() => ({ names: [] }))
+const setNames = (names: readonly string[]): void => useDraft.setState({ names })
 
 /**
  * A dialog in which a teacher picks and orders stories for a custom playlist. The playlist is stored entirely in its
  * link.
  */
-export function PlaylistEditor({
-  from,
-  guide,
-  onClose,
-}: {
-  readonly from: readonly string[]
-  readonly guide: Guide
-  readonly onClose: () => void
-}) {
+export function PlaylistEditor({ guide, onClose }: { readonly guide: Guide; readonly onClose: () => void }) {
   const t = useT('guide')
   const session = useSession()
-  const [names, setNames] = useState(from)
+  const { names } = useDraft()
+  const [isFull, setFull] = useState(false)
   const [copy, setCopy] = useState({ link: '', isDone: false })
   const list = names.join()
   const link = `${location.href.split('#', 1)[0] ?? ''}#${formatHashParams({ playlist: list })}`
-  const titleOf = (name: string): string => guide.cards.get(name)?.title ?? name
+  const titleOf = (name: string): string => findPlaylistStory(guide, name)?.title ?? name
   const isOffered = (name: string): boolean => !names.includes(name) && guide.cards.get(name)?.links === null
+  const add = (added: readonly string[]): boolean => {
+    const all = [...new Set([...useDraft.getState().names, ...added])]
+    const fits = fitsPlaylistLimits(all.join())
+    setFull(!fits)
+    if (fits) setNames(all)
+    return fits
+  }
   const play = (): void => {
     onClose()
     session.openStory({ kind: 'scene', id: '', list })
@@ -41,6 +53,7 @@ export function PlaylistEditor({
   return (
     <Dialog label={t('customPlaylist')} className={styles.editor} onClose={onClose}>
       <h2>{t('customPlaylist')}</h2>
+      {names.length === 0 && <p>{t('playlistEmpty')}</p>}
       <ol>
         {names.map((name, i) => (
           <li key={name}>
@@ -67,9 +80,10 @@ export function PlaylistEditor({
         className={controls.select}
         aria-label={t('addStory')}
         value=""
-        onChange={({ target }) => setNames([...names, target.value])}
+        onChange={({ target }) => add(getPlaylistLinks(guide, target.value).map(({ name }) => name))}
       >
         <option value="">{t('addStory')}</option>
+        <option value={LECTURE_PAGE}>{t('wholeLecture')}</option>
         {listStorySections(guide).map(({ title, links }) => (
           <optgroup key={title} label={title}>
             {links
@@ -82,6 +96,8 @@ export function PlaylistEditor({
           </optgroup>
         ))}
       </select>
+      <OwnStoryField guide={guide} onAdd={add} />
+      {isFull && <p role="alert">{t('playlistFull', PLAYLIST_LIMITS)}</p>}
       <footer>
         <span role="status">{copy.link !== link ? '' : copy.isDone ? t('copied') : link}</span>
         <button type="button" className={controls.button} onClick={onClose}>

@@ -144,7 +144,7 @@ function SkipLink({ now: { context }, guide }: ExerciseProps) {
   const t = useT('guide')
   const session = useSession()
   const { canNavigate } = useCapabilities()
-  if (!canNavigate || context.source?.kind !== 'exercise') return null
+  if (!canNavigate || (context.source?.kind !== 'exercise' && context.source?.list === undefined)) return null
   return (
     <>
       {' '}
@@ -203,8 +203,9 @@ function ExerciseNav({ now, guide, children }: ExerciseProps & { readonly childr
   // The button keeps its meaning after the last hint, so that one tap too many does not leave the exercise.
   const hasHint = !isSolved && count > 0
   const { canNavigate } = useCapabilities()
-  // A user-written assignment has no next exercise, and an embed has no other page.
-  const isAlone = (!canNavigate || (source?.kind === 'story' && !isSolved)) && !hasHint
+  // A user-written assignment has no next exercise outside a playlist, and an embed has no other page.
+  const isAlone =
+    (!canNavigate || (source?.kind === 'story' && source.list === undefined && !isSolved)) && !hasHint
   const next = source === null ? null : findNextStory(source, guide)
   return (
     <div className={styles.nav}>

@@ -1,5 +1,11 @@
 import { type StoryContext, type StoryState, isAtLastCaption } from '../../session/story/story-state.ts'
-import { getPlaylistLinks, getLessonNumber, listLessons, type Guide } from '../../../story/guide/guide.ts'
+import {
+  findPlaylistStory,
+  getPlaylistLinks,
+  getLessonNumber,
+  listLessons,
+  type Guide,
+} from '../../../story/guide/guide.ts'
 import { storyRefToPageName, pageNameToStoryRef, type StoryUrlRef } from '../../../story/story-ref.ts'
 import type { CatalogTranslator } from '../../../i18n/catalog.ts'
 import type { Session } from '../../session/session.ts'
@@ -49,13 +55,18 @@ export function goToNextStory(
   })
 }
 
+/** Returns whether a story is user-written and in no playlist, so that it leads to no other. */
+function isStandalone(source: StoryUrlRef | null): boolean {
+  return source?.kind === 'story' && source.list === undefined
+}
+
 function closeStory(session: Session): void {
   setPresentationMode(session, false)
   session.closeStory()
 }
 
 /**
- * Calls `navigate` with the guide, or with null if the story is user-written or the guide fails to load. A story appears
+ * Calls `navigate` with the guide, or with null if the story is standalone or the guide fails to load. A story appears
  * before the guide has loaded, so a key press may have to wait. It is dropped if the user moves to another step meanwhile.
  */
 function withGuide(
@@ -64,7 +75,7 @@ function withGuide(
   navigate: (guide: Guide | null, context: StoryContext) => void,
 ): void {
   const { context } = session.story.getSnapshot()
-  if (guide !== null || context.story === null || context.source?.kind === 'story')
+  if (guide !== null || context.story === null || isStandalone(context.source))
     return navigate(guide, context)
   void loadGuide(context.story.lang)
     .catch(() => null)
@@ -162,7 +173,7 @@ export function buildStoryNavItems(
     const { list } = source
     return (guide === null ? [] : getPlaylistLinks(guide, list)).map(({ name }) => ({
       id: name,
-      name: guide?.cards.get(name)?.title ?? name,
+      name: (guide && findPlaylistStory(guide, name)?.title) ?? name,
       isCurrent: name === storyRefToPageName(source),
       event: (session) => session.openStory({ ...pageNameToStoryRef(name), list }),
     }))
@@ -187,19 +198,19 @@ function shortened(text: string): string {
 }
 
 /**
- * Returns the guide if the open story can lead to other stories. Null for user-written stories and while
+ * Returns the guide if the open story can lead to other stories. Null for a standalone story and while
  * loading.
  */
 export function useGuideForNavigation(): Guide | null {
   const { lang } = useT()
-  const isBuiltIn = useStorySelector(
-    ({ context: { source } }) => source !== null && source.kind !== 'story' && source.kind !== 'demo',
+  const canLeadOn = useStorySelector(
+    ({ context: { source } }) => source !== null && !isStandalone(source) && source.kind !== 'demo',
   )
   // A single scene links onward only at its end, so do not load the guide for its first step.
   const needsGuide = useStorySelector(
     ({ context: { source, story, step } }) =>
       source?.kind !== 'scene' || source.list !== undefined || step > 0 || story?.steps.length === 1,
   )
-  const guide = useGuide(isBuiltIn && needsGuide ? lang : null)
-  return isBuiltIn ? guide : null
+  const guide = useGuide(canLeadOn && needsGuide ? lang : null)
+  return canLeadOn ? guide : null
 }

@@ -2,6 +2,7 @@ import { Fragment } from 'react'
 import { createPortal } from 'react-dom'
 
 import { proseToTextParts } from '../../../../i18n/prose-parts.ts'
+import { isOwnStory } from '../../../../story/story-ref.ts'
 import { useT } from '../../../../web/ui/kit/use-t.ts'
 import { useStorySelector } from '../../../../web/session/session-context.tsx'
 import type { StillFrame } from '../../../../story/queries.ts'
@@ -29,7 +30,9 @@ export interface HandoutRequest {
 export function Handout({ list, format, onClose }: HandoutRequest & { readonly onClose: () => void }) {
   const t = useT('handout')
   const tGuide = useT('guide')
-  const isUserWritten = useStorySelector(({ context }) => list === null && context.source?.kind === 'story')
+  const isUserWritten = useStorySelector(({ context }) =>
+    list === null ? context.source?.kind === 'story' : list.split(',').some(isOwnStory),
+  )
   const { title, lecture, stories } = useHandoutStories(list)
   const drawn = stories === null || stories === 'failed' ? null : stories
   // Rendered outside the app root so that only the handout is printed.

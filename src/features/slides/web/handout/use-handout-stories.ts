@@ -4,8 +4,9 @@ import { useGuide } from '../../../../web/ui/shared/use-guide.ts'
 import { useT } from '../../../../web/ui/kit/use-t.ts'
 import type { StillFrame } from '../../../../story/queries.ts'
 import { useSession, useStorySelector } from '../../../../web/session/session-context.tsx'
-import { getPlaylistLinks } from '../../../../story/guide/guide.ts'
+import { findPlaylistStory, getPlaylistLinks } from '../../../../story/guide/guide.ts'
 import type { StoryProse } from '../../../../story/page/page.ts'
+import { isOwnStory } from '../../../../story/story-ref.ts'
 import type { PlayedStory } from '../../../../story/story.ts'
 import { tryLoadTranslations } from '../../../../i18n/translator.ts'
 import { loadRecordedSession } from '../../../../story/guide/load-guide.ts'
@@ -50,11 +51,12 @@ export function useHandoutStories(list: string | null): {
       guide === null || list === null
         ? [prepare(open ?? undefined, null)]
         : getPlaylistLinks(guide, list).map(async ({ name, below }) => {
-            const text = guide.cards.get(name)?.text ?? ''
+            const text = findPlaylistStory(guide, name)?.text ?? ''
             const played = await session.query({
               kind: 'play-story',
               text,
               seed: 1,
+              untrusted: isOwnStory(name),
               session: await loadRecordedSession(text),
             })
             return prepare(played.ok ? played.value : undefined, below)

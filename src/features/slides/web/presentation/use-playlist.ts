@@ -1,7 +1,7 @@
 import { useState } from 'react'
 
 import { clamp } from '../../../../renderer/graphics/geometry.ts'
-import { getPlaylistLinks, type Guide } from '../../../../story/guide/guide.ts'
+import { findPlaylistStory, getPlaylistLinks, type Guide } from '../../../../story/guide/guide.ts'
 import { pageNameToStoryRef, storyRefToPageName } from '../../../../story/story-ref.ts'
 import { useApp, useSession } from '../../../../web/session/session-context.tsx'
 import type { StoryContext } from '../../../../web/session/story/story-state.ts'
@@ -55,7 +55,7 @@ export function usePlaylist({ source, step }: StoryContext, guide: Guide | null)
       session.openStory({ ...pageNameToStoryRef(link.name), list }, toStep)
     return true
   }
-  const names = links.map(({ name }) => guide.cards.get(name)?.title ?? name)
+  const names = links.map(({ name }) => findPlaylistStory(guide, name)?.title ?? name)
   const places = [...names, ...(getSlide(links.length) === null ? [] : [t('recap')])].map((name, index) => ({
     id: String(index),
     name,

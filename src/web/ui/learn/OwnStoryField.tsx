@@ -1,0 +1,78 @@
+import { useState } from 'react'
+
+import { parseHashParams } from '../../../base/hash-params.ts'
+import { compressTextForUrl } from '../../../model/recording/text-link.ts'
+import { findPlaylistStory, getPlaylistLinks, type Guide } from '../../../story/guide/guide.ts'
+import { loadRecordedSession } from '../../../story/guide/load-guide.ts'
+import { fitsPlaylistLimits, isOwnStory, STORY_KINDS, storyRefToPageName } from '../../../story/story-ref.ts'
+import { useSession } from '../../session/session-context.tsx'
+import controls from '../kit/controls.module.css'
+import { useT } from '../kit/use-t.ts'
+
+/** A field that takes a story's link or Markdown, or another playlist's link. `onAdd` returns whether there was room. */
+export function OwnStoryField({
+  guide,
+  onAdd,
+}: {
+  readonly guide: Guide
+  readonly onAdd: (names: readonly string[]) => boolean
+}) {
+  const t = useT('guide')
+  const session = useSession()
+  const [pasted, setPasted] = useState('')
+  const [problem, setProblem] = useState<'notAStory' | 'hasSolution' | 'storyFails' | null>(null)
+  const plays = async (name: string): Promise<boolean> => {
+    const text = findPlaylistStory(guide, name)?.text ?? ''
+    const recorded = await loadRecordedSession(text)
+    return (await session.query({ kind: 'play-story', text, seed: 1, untrusted: true, session: recorded })).ok
+  }
+  const add = async (): Promise<void> => {
+    const isMarkdown = /^(```|~~~)lab\b/m.test(pasted)
+    // The editor's links have a solution only if their author asked for it.
+    if (isMarkdown && pasted.includes('lab solution')) return setProblem('hasSolution')
+    const list = isMarkdown
+      ? storyRefToPageName({ kind: 'story', id: compressTextForUrl(pasted) })
+      : readLink(pasted)
+    if (!fitsPlaylistLimits(list)) return void onAdd(list.split(','))
+    const names = getPlaylistLinks(guide, list).map(({ name }) => name)
+    if (names.length === 0) return setProblem('notAStory')
+    const results = await Promise.all(names.filter(isOwnStory).map(plays))
+    if (results.includes(false)) return setProblem('storyFails')
+    if (onAdd(names)) setPasted((now) => (now === pasted ? '' : now))
+  }
+  return (
+    <>
+      <form
+        onSubmit={(event) => {
+          event.preventDefault()
+          setProblem(null)
+          add().catch(() => setProblem('storyFails'))
+        }}
+      >
+        <textarea
+          className={controls.field}
+          rows={2}
+          spellCheck={false}
+          aria-label={t('ownStory')}
+          placeholder={t('ownStory')}
+          value={pasted}
+          onChange={({ target }) => setPasted(target.value)}
+        />
+        <button type="submit" className={controls.button} disabled={pasted.trim() === ''}>
+          {t('addOwnStory')}
+        </button>
+      </form>
+      {problem !== null && <p role="alert">{t(problem)}</p>}
+    </>
+  )
+}
+
+/** Returns the playlist that a link names, or else its one story. Empty if it has neither. */
+function readLink(link: string): string {
+  const params = parseHashParams(link.trim())
+  const kind = STORY_KINDS.find((one) => one !== 'demo' && params.has(one))
+  return (
+    params.get('playlist') ??
+    (kind === undefined ? '' : storyRefToPageName({ kind, id: params.get(kind) ?? '' }))
+  )
+}
