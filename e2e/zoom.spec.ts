@@ -34,7 +34,7 @@ test('zooming in never makes a member smaller, and keeps the actions and the cap
   const measure = async () => {
     await expect(page.getByRole('button', { name: 'Write a key' })).toBeInViewport({ ratio: 1 })
     await expect(page.locator('[data-narration]')).toBeInViewport({ ratio: 1 })
-    return page.evaluate(() => etcdscope.drawn().marks.find(({ kind }) => kind === 'member')!.box[2])
+    return page.evaluate(() => window.etcdscope!.drawn().marks.find(({ kind }) => kind === 'member')!.box[2])
   }
   await expectGrowth(page, 1920, 950, measure)
   await expectGrowth(page, 1366, 768, measure)

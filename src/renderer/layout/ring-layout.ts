@@ -76,20 +76,24 @@ function turnRing({ centers, k }: Seats, initialSize: number): Seats {
   return { k, centers: [...centers.slice(by), ...centers.slice(0, by)] }
 }
 
-/** Heights in pixels in the lowest window in which the playground does not scroll. They match `MainLayout.module.css`. */
-const LOWEST = { window: 650, stage: 450, ring: 404 }
+/** In pixels, the lowest window in which the playground does not scroll, as in `MainLayout.module.css`, and its stage. */
+const LOWEST = {
+  windowHeight: 650,
+  stage: { width: 1062, height: 450 },
+  ring: { x: 16, y: 54, width: 1030, height: 396 },
+}
 
 /**
  * Returns the greatest scale of a ring. It grows no faster than the window, although the stage does, because the page's
  * bars have fixed heights. Zooming in, which makes the window lower, therefore never makes a member smaller on screen.
  */
-function measureLargestScale(count: number, area: Box, size: StageSize): number {
+function measureLargestScale(count: number, size: StageSize): number {
   const { windowHeight = 0, ...stage } = size
   // The scale is 1 at 1000 × 520, and grows with the square root of the stage's area.
   const largest = clamp(Math.sqrt((size.width * size.height) / (1000 * 520)), 1, 1.7)
   if (windowHeight === 0) return largest
-  const lowest = fitRing(count, { ...area, height: LOWEST.ring }, { ...stage, height: LOWEST.stage })
-  return Math.min(largest, lowest.k * Math.max(1, windowHeight / LOWEST.window))
+  const lowest = fitRing(count, LOWEST.ring, { ...stage, ...LOWEST.stage })
+  return Math.min(largest, lowest.k * Math.max(1, windowHeight / LOWEST.windowHeight))
 }
 
 function fitRing(count: number, area: Box, size: StageSize): Seats {
@@ -98,7 +102,7 @@ function fitRing(count: number, area: Box, size: StageSize): Seats {
     stretch: area.width < size.width || count < 5 ? STRETCH.usual : STRETCH.filling,
     regularity: count > 5 ? 0 : REGULARITY,
   }
-  for (let k = measureLargestScale(count, area, size); ; k -= K_STEP) {
+  for (let k = measureLargestScale(count, size); ; k -= K_STEP) {
     const radius = DISC_RADIUS * k
     const { above, below, side } = measureSeat(radius, minFontSize)
     const fitsOne = above + below + 2 * MARGIN <= area.height && 2 * (side + MARGIN) <= area.width

@@ -7,7 +7,6 @@ import { getPlaylistLinks } from '../../../story/guide/guide.ts'
 import { readGuide } from '../../../node/read-guide.ts'
 import { serveSite, STRICT_CSP } from '../../../../e2e/servers.ts'
 import { expect, readTraceHash, test } from '../../../../e2e/site.ts'
-import { storyTitle } from '../../../../tests/support/story-title.ts'
 
 async function openExport(page: Page): Promise<void> {
   await page.getByRole('button', { name: 'More', exact: true }).click()
