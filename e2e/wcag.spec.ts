@@ -180,16 +180,19 @@ test('at 400% zoom, a lesson keeps its focused button in view', async ({ page, s
   }
 })
 
-for (const size of SIZES.slice(1))
-  test(`a figure in a window ${size.height} px high keeps its labels and its handle`, async ({
-    page,
-    site,
-  }) => {
-    await page.setViewportSize(size)
-    await openHostPage(page, site, '<etcd-scope playground view="wal"></etcd-scope>')
-    const frame = locateFrame(page.locator('etcd-scope'))
-    await expect(frame.getByRole('list', { name: 'Text in the picture' })).toContainText(/open.*1,024/)
-  })
+test.describe('on a touch screen', () => {
+  test.use({ hasTouch: true, isMobile: true })
+  for (const size of SIZES.slice(1))
+    test(`a figure in a window ${size.height} px high keeps its labels and its handle`, async ({
+      page,
+      site,
+    }) => {
+      await page.setViewportSize(size)
+      await openHostPage(page, site, '<etcd-scope playground view="wal"></etcd-scope>')
+      const frame = locateFrame(page.locator('etcd-scope'))
+      await expect(frame.getByRole('list', { name: 'Text in the picture' })).toContainText(/open.*1,024/)
+    })
+})
 
 test('a figure has live regions only while it has the focus', async ({ page, site }) => {
   await openHostPage(page, site, '<button>Outside</button><etcd-scope demo="election"></etcd-scope>')
