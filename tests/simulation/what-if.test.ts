@@ -4,7 +4,7 @@ import { Rng } from '../../src/base/rng.ts'
 import type { Input } from '../../src/model/input/input.ts'
 import { posAtEndOfInstant } from '../../src/model/position.ts'
 import { defaultAppClusterConfig, SAFETY_RULES } from '../../src/model/recording/config.ts'
-import { DEFAULT_RECORDING } from '../../src/model/recording/default-recordings.ts'
+import { DEFAULT_RECORDING, PLAYGROUND_START_POS } from '../../src/model/recording/default-recordings.ts'
 import { parseRecording } from '../../src/model/recording/recording-parse.ts'
 import { type Recording, recordingToJson } from '../../src/model/recording/recording.ts'
 import type { WhatIfChange, WhatIfReport } from '../../src/model/what-if.ts'
@@ -166,4 +166,59 @@ test('a disabled rule first matters when a cut-off leader would step down, and n
   expect(findCause(play(put('n3')))).toEqual({ ok: true, value: null })
   const cause = findCause(play({ kind: 'partition', groups: [['n3'], ['n1', 'n2', 'n4', 'n5']] }))
   expect(cause.ok && Math.floor(cause.value! / SECOND)).toBe(7)
+})
+
+const restart = (member: string): Input => ({ kind: 'restart', member })
+
+test.each<[string, readonly Input[]]>([
+  ['a former leader crashes again', [crash('n3'), restart('n3'), crash('n3'), restart('n3')]],
+  ['a follower crashes beside the leader', [crash('n3'), crash('n1'), restart('n1'), restart('n3')]],
+  [
+    'a link is restored after another has been elected',
+    [
+      { kind: 'cut', from: 'n3', to: 'n1' },
+      { kind: 'transfer', member: 'n4' },
+      { kind: 'restore-link', from: 'n3', to: 'n1' },
+    ],
+  ],
+])('on other seeds, every fault is repaired if %s', (_, actions) => {
+  const original = play(...actions)
+  for (const seed of [5, 7]) {
+    const report = ask(original, { ...resize(original, 5), seed })
+    const sim = simAt(report.recording, report.until)
+    expect(sim.members.filter(({ status }) => status !== 'running')).toEqual([])
+    expect(report.skipped.filter(({ input }) => input.kind !== 'transfer')).toEqual([])
+  }
+})
+
+test('the sample writes stay under a setting that a new cluster would not have them with', () => {
+  const original = play(put('n3'))
+  const { recording } = ask(original, {
+    ...resize(original, 5),
+    config: { ...original.config, electionMs: 1100 },
+  })
+  expect(recording.inputs).toHaveLength(original.inputs.length)
+})
+
+test('Undo in an earlier what-if does not overwrite what was done in its original since', async () => {
+  const spawn = () => Promise.resolve(createInProcessWorker().worker)
+  const session = createSession({
+    spawn,
+    recording: DEFAULT_RECORDING,
+    at: PLAYGROUND_START_POS,
+    play: false,
+    view: {},
+  })
+  await session.act(crash('n1'))
+  const { id } = session.store.getState().kept
+  await session.whatIf({ kind: 'rule-off', rule: 'pre-vote' })
+  const findRecent = (wanted: string) => session.runs.listRecent().find((run) => run.id === wanted)
+  const { id: whatIf } = session.store.getState().kept
+  await session.undo()
+  await session.act(crash('n2'))
+  session.returnToRun(findRecent(whatIf))
+  await session.undo()
+  expect(session.recording().inputs.at(-1)?.input).toEqual(crash('n1'))
+  expect(findRecent(id)?.value.recording.inputs.at(-1)?.input).toEqual(crash('n2'))
+  session.dispose()
 })

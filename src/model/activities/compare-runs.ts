@@ -61,9 +61,10 @@ function getLabel({ series, milestones: [{ name, event }] }: ActivityRow): strin
   return series ?? (event.kind === 'input' ? event.input.kind : name)
 }
 
-/** Returns how a row ends: the fate of each request, the winner of an election, or whether a fault stops writes. */
+/** Returns how a row ends: the fate of each request or the value that it read, the winner of an election, or whether a fault stops writes. */
 function getOutcome(row: ActivityRow): string {
-  const fates = row.requests.map(({ decided }) => {
+  const fates = row.requests.map(({ sent, decided }) => {
+    if (sent.event.what.verb === 'get' && decided?.view.state === 'ok') return `read ${decided.view.value}`
     const status = decided?.view.status?.kind
     return status === 'lost' || status === 'stale' ? status : (decided?.view.state ?? 'waiting')
   })

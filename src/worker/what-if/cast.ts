@@ -14,40 +14,47 @@ export interface RunPair {
 }
 
 /**
- * An action on the original's leader goes to whoever leads the changed run, and any other goes by name. A member that
- * was hit in place of the leader is also the one that is repaired.
+ * An action on the original's leader goes to whoever leads the changed run, and any other goes by name. A fault on the leader
+ * makes the two trade places until all is repaired, so that its repair follows it, and no other fault hits the same member.
  */
 export class Cast {
-  /** The members that stand in for a former leader, until that one runs and is connected again. */
-  private readonly standIns = new Map<Name, Name>()
+  /** A permutation of the changed run's names. */
+  private readonly places = new Map<Name, Name>()
   /** The new names of added members whose own were taken. */
   private readonly renamed = new Map<Name, Name>()
   private readonly requestNumbers = new Map<number, number>()
 
   /** Returns an input for the changed run, or null if it is for the leader and there is none. */
   translate(input: Input, runs: RunPair): Input | null {
-    const { original, changed } = runs
+    const { original } = runs
+    if (!original.members.some((one) => one.membershipStatus !== 'removed' && isImpaired(one.name, original)))
+      this.places.clear()
     if (input.kind === 'client') return this.translateRequest(input, runs)
     if (input.kind === 'interrupt') return { ...input, request: this.requestNumbers.get(input.request) ?? 0 }
     if (input.kind === 'partition') return this.translatePartition(input, runs)
-    const [leader, successor] = [original.leader()?.name, changed.leader()?.name]
     const named: Name[] = []
-    const translated = resolveInputMembers(input, (name) => {
+    resolveInputMembers(input, (name) => {
       named.push(name)
-      return this.findMember(name, runs)
+      return name
     })
-    if (leader === undefined || !named.includes(leader)) return translated
-    if (successor === undefined) return null
-    // A link keeps two ends if its other member leads now.
-    const swapped = named.includes(successor) ? leader : successor
-    if (!this.standIns.has(leader) || !isImpaired(leader, original)) this.standIns.set(leader, successor)
-    return resolveInputMembers(input, (name) => (name === successor ? swapped : this.findMember(name, runs)))
+    const leader = original.leader()?.name
+    if (leader !== undefined && named.includes(leader) && !this.followLeader(leader, runs)) return null
+    return resolveInputMembers(input, (name) => this.findMember(name))
   }
 
-  private findMember(name: Name, { original, changed }: RunPair): Name {
-    const standIn = isImpaired(name, original) ? this.standIns.get(name) : undefined
-    const successor = name === original.leader()?.name ? changed.leader()?.name : undefined
-    return standIn ?? successor ?? this.renamed.get(name) ?? name
+  /** Gives the original's leader the place of the changed run's, unless a fault has fixed its place. False if nobody leads there. */
+  private followLeader(leader: Name, { original, changed }: RunPair): boolean {
+    const [place, successor] = [this.findMember(leader), changed.leader()?.name]
+    if (this.places.has(place) && isImpaired(leader, original)) return true
+    if (successor === undefined) return false
+    const other = [...this.places].find(([, to]) => to === successor)?.[0] ?? successor
+    this.places.set(other, place).set(this.renamed.get(leader) ?? leader, successor)
+    return true
+  }
+
+  private findMember(name: Name): Name {
+    const own = this.renamed.get(name) ?? name
+    return this.places.get(own) ?? own
   }
 
   private translateRequest(input: SimInputOfKind<'client'>, runs: RunPair): Input {
@@ -56,9 +63,7 @@ export class Cast {
     const leader = original.leader()?.name
     // A client that wants the leader asks any member while there is none.
     const contact = changed.leader() ?? changed.members.find(({ status }) => status === 'running')
-    const to = input.to.map(
-      (name) => (name === leader ? contact?.name : undefined) ?? this.findMember(name, runs),
-    )
+    const to = input.to.map((name) => (name === leader ? contact?.name : undefined) ?? this.findMember(name))
     const present = [...new Set(to)].filter((name) => changed.findMember(name) !== undefined)
     return {
       ...input,
@@ -85,19 +90,18 @@ export class Cast {
     )
       return request
     const subject = original.members.find(({ id }) => id === request.id || idToHex(id) === request.id)
-    const id = subject && changed.findMember(this.findMember(subject.name, runs))?.id
+    const successor = subject === original.leader() ? changed.leader() : null
+    const id = subject && (successor ?? changed.findMember(this.findMember(subject.name)))?.id
     return id === undefined ? request : { ...request, id }
   }
 
   /** A leader that is cut off trades places with its successor. Members that the original lacks join the largest side. */
-  private translatePartition({ groups }: SimInputOfKind<'partition'>, { original, changed }: RunPair): Input {
-    const [leader, successor] = [original.leader()?.name, changed.leader()?.name]
+  private translatePartition({ groups }: SimInputOfKind<'partition'>, runs: RunPair): Input {
+    const { original, changed } = runs
+    const leader = original.leader()?.name
     const largest = groups.reduce((best, group) => (group.length > best.length ? group : best))
-    const isOnLeader = leader !== undefined && successor !== undefined && !largest.includes(leader)
-    if (isOnLeader) this.standIns.set(leader, successor)
-    const swap = (name: Name): Name =>
-      isOnLeader && (name === leader || name === successor) ? (name === leader ? successor : leader) : name
-    const sides = groups.map((group) => group.map((name) => swap(this.renamed.get(name) ?? name)))
+    if (leader !== undefined && !largest.includes(leader)) this.followLeader(leader, runs)
+    const sides = groups.map((group) => group.map((name) => this.findMember(name)))
     const names = changed.members.flatMap(({ name, membershipStatus }) =>
       membershipStatus === 'removed' ? [] : name,
     )
@@ -118,5 +122,5 @@ function isImpaired(name: Name, sim: Simulation): boolean {
   const isCutOff = sim.members.some(
     ({ name: peer }) => sim.links.isCut(name, peer) || sim.links.isCut(peer, name),
   )
-  return sim.findMember(name)?.status !== 'running' || (isCutOff && sim.leader()?.name !== name)
+  return sim.findMember(name)?.status !== 'running' || isCutOff
 }

@@ -9,6 +9,9 @@ import { Simulation } from '../../sim/cluster/simulation.ts'
 import { createLoadBudget } from '../run/load-budget.ts'
 import { Cast } from './cast.ts'
 
+/** The longest that a new member's start waits for its addition, in simulated microseconds. */
+const MAX_START_DELAY = 5_000_000
+
 /** Splits a recording's inputs into the playground's sample writes, if it begins with them, and the actions. */
 export function splitActions({ seed, config, inputs }: Recording) {
   const { inputs: samples } = createPlaygroundRecording(seed, config)
@@ -27,7 +30,9 @@ export function replayActions(
   added: readonly RecordedInput[] = [],
 ): { readonly recording: Recording; readonly skipped: readonly SkippedInput[] } {
   const { hasSamples, actions } = splitActions(original)
-  const samples = hasSamples ? createPlaygroundRecording(seed, config).inputs : []
+  const samples = hasSamples
+    ? createPlaygroundRecording(seed, { ...original.config, initialCluster: config.initialCluster }).inputs
+    : []
   const runs = {
     original: Simulation.create(original.seed, original.config),
     changed: Simulation.create(seed, config),
@@ -54,7 +59,7 @@ export function replayActions(
     }
   }
 
-  const replay = ({ pos, input }: RecordedInput): void => {
+  const replay = ({ pos, input }: RecordedInput, nextAt = pos.at + MAX_START_DELAY): void => {
     recordOwnUpTo(pos)
     playChanged(pos)
     // Until the runs part, even a single message is the same.
@@ -63,8 +68,9 @@ export function replayActions(
     if (runs.original.validate(input) !== null) return
     if ('message' in input) return void skipped.push({ pos, input, error: null })
     const translated = cast.translate(input, runs)
-    // A new member is started once it has been added, which may take longer now.
-    if (translated?.kind === 'start') while (isAdding(runs.changed)) runs.changed.step()
+    // A new member is started once it has been added, which may take longer now. No other action waits for that.
+    const limit = translated?.kind === 'start' ? Math.min(nextAt, pos.at + MAX_START_DELAY) : 0
+    while (isAdding(runs.changed) && (runs.changed.nextAt() ?? Infinity) < limit) runs.changed.step()
     const error = translated === null ? ({ why: 'no-leader' } as const) : runs.changed.validate(translated)
     if (translated !== null && error === null) record(translated, pos)
     else skipped.push({ pos, input, error })
@@ -72,7 +78,7 @@ export function replayActions(
   const firstAction = original.inputs.length - actions.length
   for (const [i, one] of original.inputs.entries()) {
     playOriginal(one.pos)
-    if (i >= firstAction) replay(one)
+    if (i >= firstAction) replay(one, original.inputs[i + 1]?.pos.at)
     applyOrSkip(runs.original, one.input)
   }
   recordOwnUpTo(null)

@@ -5,7 +5,7 @@ import { listActivityRows } from '../../model/activities/rows.ts'
 import { getAvailability } from '../../model/frames/consequence.ts'
 import type { Name } from '../../model/name.ts'
 import { MAX_RUN_MICROS, posAtEndOfInstant, type SimMicros } from '../../model/position.ts'
-import type { RecordedInput, Recording } from '../../model/recording/recording.ts'
+import { getElectionMicros, type RecordedInput, type Recording } from '../../model/recording/recording.ts'
 import type { WhatIfChange, WhatIfReport } from '../../model/what-if.ts'
 import { INVARIANT_CHECKERS } from '../../sim/cluster/checkers/index.ts'
 import { RecordingPlayer } from '../../sim/cluster/player.ts'
@@ -66,7 +66,7 @@ function withinBudget<T>(compute: () => T) {
 }
 
 function getTimeout(...recordings: readonly Recording[]): SimMicros {
-  return 1000 * Math.max(...recordings.map(({ config }) => config.electionMs))
+  return Math.max(...recordings.map((one) => getElectionMicros(one, posAtEndOfInstant(MAX_RUN_MICROS))))
 }
 
 function applyChange({ seed, config }: Recording, change: WhatIfChange): Pick<Recording, 'seed' | 'config'> {

@@ -220,7 +220,9 @@ export function createPageNavigator(parts: SessionParts, keeper: RunKeeper, leav
     returnToRun: ({ run }) => {
       notices.dismiss()
       return showKeptRun(
-        run ?? keeper.findOwn() ?? keeper.findLast((from) => from === 'new' || from === 'link'),
+        (run && keeper.protect(run)) ??
+          keeper.findOwn() ??
+          keeper.findLast((from) => from === 'new' || from === 'link'),
       )
     },
     whatIf: async ({ change }) => {

@@ -84,13 +84,14 @@ export const RUNS: WorkKind<KeptRun> = {
     return hasSameSetup(run.recording, DEFAULT_RECORDING) ? 'tab' : 'browser'
   },
   groupOf: (run) => {
-    if (run.whatIf !== undefined) return 'what-if'
     const count = run.userActions.length + run.branches.redo.length
+    if (run.whatIf !== undefined && count === 0) return 'what-if'
     const size = count === 0 ? 'untouched' : count <= FEW_ACTIONS ? 'tried' : 'worked on'
     return run.origin === 'page' ? 'page' : `${run.origin === 'own' ? 'own' : 'other'}, ${size}`
   },
-  includes: ({ origin, recording, branches }, older) =>
+  includes: ({ origin, recording, branches, whatIf }, older) =>
     origin === older.origin &&
+    deepEqual(whatIf?.change, older.whatIf?.change) &&
     recording.seed === older.recording.seed &&
     recording.config.dataDirs === older.recording.config.dataDirs &&
     deepEqual(recording.config, older.recording.config) &&

@@ -146,6 +146,13 @@ export class RunKeeper {
     return value && { id: this.parts.store.getState().kept.id, value }
   }
 
+  /** Returns a run under a new ID if the one that it is a copy of has changed since, so that opening it overwrites nothing. */
+  protect(run: IdentifiedRun): IdentifiedRun {
+    const kept = this.runs.listOwn().find(({ id }) => id === run.id)?.value
+    const isSame = (key: 'recording' | 'branches'): boolean => deepEqual(kept?.[key], run.value[key])
+    return kept === undefined || (isSame('recording') && isSame('branches')) ? run : identify(run.value)
+  }
+
   /** Returns the run that this tab's playground showed last, of those that pass `isWanted`. */
   findLast(isWanted: (origin: RunOrigin) => boolean = () => true): IdentifiedRun | undefined {
     return this.runs.listOwn().find(({ value: { origin } }) => origin !== 'page' && isWanted(origin))

@@ -22,9 +22,9 @@ export function formatWhatIfTitle(
 /** Returns the answer in one sentence. It is empty if only the list can give it. */
 export function formatWhatIfVerdict(
   { change }: KeptWhatIf,
-  { harm, differences }: WhatIfReport,
+  { harm, differences, skipped }: WhatIfReport,
   lang: Lang,
 ): string {
-  if (harm === null && differences.length > 0 && change.kind !== 'rule-off') return ''
+  if (harm === null && differences.length + skipped.length > 0 && change.kind !== 'rule-off') return ''
   return createCatalogTranslator('whatIf', lang)(harm ?? (change.kind === 'rule-off' ? 'harmless' : 'same'))
 }
