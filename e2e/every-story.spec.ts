@@ -139,7 +139,7 @@ function isAtLastStep(layout: Layout): boolean {
   }
   const laterStep = document.querySelector(
     layout === 'presentation'
-      ? '[data-presentation] > ol > [data-position=here] ~ li'
+      ? '[data-lecture] > div > ol > [data-position=here] ~ li'
       : '[data-story] > ol > li:has(> [aria-current]) ~ li',
   )
   return laterStep === null

@@ -162,6 +162,46 @@ export function declareSiteTests(program: ExternalBinary<InstalledBrowser>): voi
     expect(await page.text('[data-caption]')).not.toBe(caption)
   })
 
+  test('a presentation is enlarged, and takes a click on a member and a line that partitions', async () => {
+    await page.open(`${PLAYGROUND}&present=1&motion=reduced`)
+    await page.find('[data-presentation] [data-mark="member:n1"]')
+    saveImage('present', await page.screenshot())
+    // The picture's own text says where a member is on screen, whatever the page has measured.
+    const locate = async (name: string) => {
+      const text = await page.find('[data-testid=stage] text', name)
+      return page.evaluate(
+        (one) => {
+          const { x, y, width, height } = one.getBoundingClientRect()
+          return { x: Math.round(x + width / 2), y: Math.round(y + height / 2) }
+        },
+        text as unknown as Element,
+      )
+    }
+    const [n1, n2, n4, n5] = [await locate('n1'), await locate('n2'), await locate('n4'), await locate('n5')]
+    await page.driver.actions().move(n2).click().perform()
+    await page.find('button[data-member=n2][aria-pressed=true]')
+    await page.find('#column [data-actions] button', 'Pause')
+
+    const x = Math.round((n1.x + n4.x) / 2)
+    const [from, to] = [
+      { x: x - 20, y: n1.y },
+      { x: x + 60, y: n4.y + 60 },
+    ]
+    expect(n5.x).toBeLessThan(from.x)
+    await page.driver.actions().move(from).press().move({ x, y: n5.y }).move(to).release().perform()
+    await page.find('button', 'Heal')
+    const { inputs } = await page.evaluate(() => etcdscope.recording())
+    expect(JSON.stringify(inputs.at(-1))).toContain('["n4","n5"]')
+
+    await page.click('button', 'More actions')
+    const menu = await page.find('[role=menu]')
+    saveImage('present-menu', await page.screenshot())
+    const measureGap = (one: Element) =>
+      document.querySelector('[aria-label="More actions"]')!.getBoundingClientRect().right -
+      one.getBoundingClientRect().right
+    expect(Math.abs(await page.evaluate(measureGap, menu as unknown as Element))).toBeLessThan(3)
+  })
+
   test('a search result opens its story', async () => {
     await page.open('#page=learn&motion=reduced')
     await (await page.find('[type=search]')).sendKeys('database space exceeded')

@@ -189,10 +189,10 @@ test('the play button and the speed menu say when playback waits for the user', 
   expect(page.getByText('Time waits for you.')).toBeVisible()
 })
 
-test('the action bar is hidden in presentation mode and in a story', async () => {
+test('the action bar is hidden in a story, but not in presentation mode', async () => {
   const page = await openPage(`${IDLE_RUN}&present=1`)
   for (const [hash, count] of [
-    [page.hash, 0],
+    [page.hash, 1],
     [`${IDLE_RUN}&present=0`, 1],
     ['#scene=up-to-date-log&step=5', 0],
   ] as const) {

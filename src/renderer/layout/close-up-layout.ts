@@ -99,7 +99,10 @@ const measureRow = scaleLinear(
   ],
 ).clamp(true)
 /** The pixels for a close-up's buttons. The revisions have more of them. */
-const ACTIONS_WIDTH = { usual: { wide: 340, narrow: 236 }, revisions: { wide: 490, narrow: 250 } }
+const ACTIONS_WIDTH = {
+  usual: { wide: 340, narrow: 236, presented: 310 },
+  revisions: { wide: 490, narrow: 250, presented: 310 },
+}
 /** The widths in pixels of the title, and of the newest request's row between it and the actions. */
 const TITLE_WIDTH = 230
 const REQUEST = { minWidth: 190, maxWidth: 380 }
@@ -112,7 +115,7 @@ export function minCloseUpHeight(reserved: readonly Box[], canAct: boolean): num
 /** Puts the members where they cost the close-up least. A figure gives them up sooner than a stage with controls. */
 function seatBesidePanel(params: CloseUpParams, groups: readonly (readonly number[])[]): Seats {
   const {
-    size: { width, height },
+    size: { width, height, isPresenting = false },
     reserved,
     canAct,
     isBare = false,
@@ -124,7 +127,9 @@ function seatBesidePanel(params: CloseUpParams, groups: readonly (readonly numbe
   const fitsColumn =
     !hasControls || height - measureTopBar(reserved) >= MIN_COLUMN_PITCH * params.members.length
   if (isBare && !hasControls) return seatInRow(params, groups, 0)
-  if (fitsColumn && width >= COLUMN_FROM.always) return seatInColumn(params, groups)
+  // Below a projector's tabs, a row would take the height that every member's files need.
+  const columnFrom = COLUMN_FROM[isPresenting && measureTopBar(reserved) > 0 ? 'cheap' : 'always']
+  if (fitsColumn && width >= columnFrom) return seatInColumn(params, groups)
   if (spare >= ROW_HEIGHT.figure) return seatInRow(params, groups, Math.min(spare, ROW_HEIGHT.most))
   if (!hasControls) return seatInRow(params, groups, 0)
   if (fitsColumn && width >= (most < ROW_HEIGHT.most ? COLUMN_FROM.least : COLUMN_FROM.cheap))
@@ -160,7 +165,9 @@ export function layoutCloseUp(
   const notch =
     seat === undefined ? null : seats.lineup.isRow ? { x: seat.x, y: panel.y } : { x: panel.x, y: seat.y }
   const widths = ACTIONS_WIDTH[kind === 'revisions' ? kind : 'usual']
-  const actionsWidth = hasActions ? widths[space.isNarrow ? 'narrow' : 'wide'] : 0
+  const actionsWidth = hasActions
+    ? widths[!space.isNarrow ? 'wide' : size.isPresenting === true ? 'presented' : 'narrow']
+    : 0
   const end = header.x + header.width - actionsWidth
   const width = Math.min(REQUEST.maxWidth, end - header.x - TITLE_WIDTH)
   // A row's text is half as high as the row.

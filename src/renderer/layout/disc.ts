@@ -35,6 +35,9 @@ export interface DiscMetrics {
 /** Pixels between two rows. */
 const SLOT_GAP = 2
 
+/** The radii of a projector's own disc, in multiples of the minimum font size. */
+const PROJECTED_EMS = { min: 4.2, max: 6.4 }
+
 /** The part of the change to the Logs view in which a disc's own entries fade out. */
 export const TAIL_FADE_OUT: Interval = { from: 0, to: 0.35 }
 
@@ -55,6 +58,13 @@ export function measureDisc(
     return { ...measureRowDisc(r, minFontSize), band: measureBand(r, minFontSize) }
   if (keyLength !== undefined && has('list') && !has('log') && r >= 3.2 * minFontSize)
     return measureOneKeyDisc(r, minFontSize, keyLength)
+  if (
+    size.isPresenting === true &&
+    has('index') &&
+    r >= PROJECTED_EMS.min * minFontSize &&
+    r < PROJECTED_EMS.max * minFontSize
+  )
+    return measureProjectedDisc(r, minFontSize, has('wal'))
   const isSmall = r < (size.width < NARROW_STAGE_WIDTH && has('index') ? 6.4 : 5.2) * minFontSize
   const isBrief = isSmall && has('index')
   const hasStatus = r >= 3.2 * minFontSize
@@ -81,6 +91,20 @@ export function measureDisc(
     walY: hasGauge ? 0.53 * r : has('wal') && isBrief && bottom < 0.5 * r ? 0.62 * r : null,
     revisionY: hasGauge ? 0.79 * r : null,
     band: measureBand(r, minFontSize),
+  }
+}
+
+/** Lays out a projector's disc, which gives up its revision and a third entry to keep its role, its term and two entries. */
+function measureProjectedDisc(r: number, size: number, hasWal: boolean): DiscMetrics {
+  const [top, width, height] = [-0.14 * r, 1.62 * r, 2.6 * size]
+  return {
+    ...measureRowDisc(r, size),
+    name: { y: top - 1.55 * size, size: 1.25 * size },
+    status: { y: top - 0.4 * size, size, width: 1.66 * r },
+    log: { x: -width / 2, y: top, width, height },
+    slots: 2,
+    walY: hasWal ? top + height + 0.7 * size : null,
+    band: measureBand(r, size),
   }
 }
 

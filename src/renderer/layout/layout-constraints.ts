@@ -28,7 +28,7 @@ export interface StageLayoutParams {
   readonly hasPageColumn?: boolean
 }
 
-/** Returns the least font size in pixels. That of a presentation becomes 26 px after zooming. */
+/** Returns the least font size in pixels. On a screen 720 px high, that of a presentation is enlarged to at least 18 px. */
 export function measureMinFontSize({ isPresenting }: StageSize): number {
   return isPresenting === true ? 14 : 11.5
 }

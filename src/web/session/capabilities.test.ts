@@ -62,10 +62,10 @@ test.each<[string, Partial<UiViewState>, Situation, Partial<Capabilities>]>([
     { hidesHints: true, captionAuthor: 'exercise' },
   ],
   [
-    'a projector has its own tools',
+    'a projector has the playground’s controls',
     { present: true },
     FREE_PLAY,
-    { canAct: true, hasActionBar: false, hasViewTools: false },
+    { hasActionBar: true, hasViewTabs: true, hasActivityList: true, hasViewTools: true },
   ],
   [
     'a figure’s story cannot be ended by a tap',

@@ -43,7 +43,7 @@ interface Surroundings {
   readonly ownsWindow: boolean
   /** Whether one bar, `EmbedBar`, has the playback controls, a story's slider and a task's buttons. */
   readonly hasControlBar: boolean
-  /** Whether the stage is drawn for a projector, whose screen has its own tools and keys. */
+  /** Whether the stage is drawn for a projector, which shows a lecture or the playground, larger and without the header. */
   readonly isProjected: boolean
   /** The target of a caption's link. One in an author's own story behaves like any other link in the host page. */
   readonly linkTarget: '_blank' | '_parent'
@@ -68,7 +68,7 @@ interface Controls {
   readonly canCloseMember: boolean
   readonly canDragLines: boolean
   readonly hasPowerButtons: boolean
-  /** Whether a what-if gets a Campaign button per member, because a picture of the whole cluster has no member cards, or is on a projector. */
+  /** Whether a what-if gets a Campaign button per member, because a picture of the whole cluster has no member cards. */
   readonly needsCampaignButtons: boolean
   /** Whether a view has its own tools, such as the sequence diagram's zoom. */
   readonly hasViewTools: boolean
@@ -129,7 +129,8 @@ function listControls(
   const { embed, present, stage } = view
   const isTakenOver = embed !== null && story.context.takenOverAt !== null
   const figurePlayground = embed?.playground ?? (isTakenOver ? 'cluster' : null)
-  const isOnPlayground = route.page === 'playground'
+  // Breaking into a lecture gives the playground.
+  const isOnPlayground = route.page === 'playground' || (present && story.phase === 'takenOver')
   const isNarrating = isStoryNarrating(story)
   const hasMenu = hasLayer(getDetailLevel(story, view), 'menu')
 
@@ -141,7 +142,7 @@ function listControls(
       ? isOnPlayground || !isNarrating
       : embed.controls !== 'none' && isInteractiveFigure && !isNarrating
   // A simple picture has actions only in the playground, or in a figure that the reader has taken over.
-  const hasActionBar = canAct && !present && hostOffersActions && (hasMenu || isOnPlayground)
+  const hasActionBar = canAct && hostOffersActions && (hasMenu || isOnPlayground)
 
   // Other pages have tabs if their story shows other views, or if a panel has opened a close-up.
   const exerciseControls = view.simplifiesLessons ? selectExerciseControls(story) : null
@@ -167,14 +168,12 @@ function listControls(
     // A tap that was meant for a member's card must not end a figure's story. A simplified story has no cards.
     hasPowerButtons: canAct && !(embed !== null && isNarrating && hasMenu),
     needsCampaignButtons:
-      canAct &&
-      (present || (!hasMenu && stage.member === null)) &&
-      getStoryMode(story.context) !== 'exercise',
-    hasViewTools: (embed?.controls ?? 'full') === 'full' && !present,
+      canAct && !hasMenu && stage.member === null && getStoryMode(story.context) !== 'exercise',
+    hasViewTools: (embed?.controls ?? 'full') === 'full' && !(present && isNarrating),
     hasMessageTabStops: (embed?.controls ?? 'full') === 'full',
     hasActivityList:
       hasActionBar && canSeek && hasMenu && !isNarrating && !(embed !== null && isFigureTask(story)),
-    offersServerLog: embed?.parts.includes('server-log') ?? !present,
+    offersServerLog: embed?.parts.includes('server-log') ?? !(present && isNarrating),
   }
 }
 

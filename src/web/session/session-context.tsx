@@ -96,7 +96,11 @@ export function useStepSelector<T>(selector: (snapshot: StepMachineState) => T):
 
 /** Returns the layers that the stage draws. The result keeps its identity until they change. */
 export function useDetailLevel(): StageDetailLevel {
-  const view = useApp(({ view: { detail, simplifiesLessons } }) => ({ detail, simplifiesLessons }))
+  const view = useApp(({ view: { detail, simplifiesLessons, present } }) => ({
+    detail,
+    simplifiesLessons,
+    present,
+  }))
   return useSelector(useSession().story, (now) => getDetailLevel(now, view), shallow)
 }
 

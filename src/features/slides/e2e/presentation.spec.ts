@@ -1,6 +1,7 @@
 import type { Locator, Page } from '@playwright/test'
 
 import { compressTextForUrl } from '../../../model/recording/text-link.ts'
+import { VIEW_NAMES } from '../../../model/view.ts'
 import { holdHttpRequests } from '../../../../e2e/hold-requests.ts'
 import { chooseFromMenu, locatePowerButton, waitForIdle } from '../../../../e2e/user-actions.ts'
 import { waitForQuiet } from '../../../../e2e/quiet-page.ts'
@@ -93,7 +94,7 @@ test.describe('in presentation mode', () => {
     await waitForQuiet(page)
     const tall = await measure()
     expect(tall.needed).toBe(tall.room)
-    expect(await findSmallText(page)).toEqual([])
+    expect(await findSmallText(page, 'main, aside, [data-story]', 26)).toEqual([])
     await page.goto(`${site}#scene=single-server&present=1&motion=reduced`)
     await expect.poll(async () => (await measure()).room).toBeLessThan(Math.min(200, tall.room))
   })
@@ -104,7 +105,7 @@ test.describe('in presentation mode', () => {
     await chooseFromMenu(page, 'More', 'Present')
     await expect(caption(page)).toContainText('for its vote')
     await waitForQuiet(page)
-    expect(await findSmallText(page)).toEqual([])
+    expect(await findSmallText(page, 'main, aside, [data-story]', 26)).toEqual([])
 
     await caption(page).getByRole('button', { name: 'vote', exact: true }).click()
     await expectOnScreen(page.locator('[data-radix-popper-content-wrapper] > *'))
@@ -113,7 +114,7 @@ test.describe('in presentation mode', () => {
     await page.keyboard.press('PageDown')
     await expect(caption(page)).not.toHaveText(previousCaption)
     await waitForQuiet(page)
-    expect(await findSmallText(page)).toEqual([])
+    expect(await findSmallText(page, 'main, aside, [data-story]', 26)).toEqual([])
   })
 
   for (const lang of ['en', 'zh'])
@@ -126,19 +127,11 @@ test.describe('in presentation mode', () => {
         await expect(slide).not.toHaveText(before)
         await waitForQuiet(page)
         expect(await slide.evaluate((one) => one.scrollHeight - one.clientHeight)).toBe(0)
-        expect(await findSmallText(page, 'main:has(table)')).toEqual([])
+        expect(await findSmallText(page, 'main:has(table)', 26)).toEqual([])
       }
     })
 
-  test('all text of the Logs view is large enough to read', async ({ page, site }) => {
-    await page.goto(`${site}#${PAUSED_HASH}&present=1`)
-    await page.locator('[aria-keyshortcuts=v]').click()
-    await expect(page).toHaveURL(/view=logs/)
-    await waitForQuiet(page)
-    expect(await findSmallText(page)).toEqual([])
-  })
-
-  test('stepping back enters the previous story even before the guide has loaded, and the tools uncover its stage', async ({
+  test('stepping back enters the previous story even before the guide has loaded, and a power button breaks in', async ({
     page,
     site,
   }) => {
@@ -148,28 +141,78 @@ test.describe('in presentation mode', () => {
     await page.keyboard.press('PageUp')
     releaseGuide()
     await expect(page.locator('[data-story=here]')).toContainText('we need a second one')
-    await page.keyboard.press('x')
     await locatePowerButton(page, 'n1').click()
-    await expect(page.getByText('Press PageDown to return')).toBeVisible()
+    await expect(page.getByRole('button', { name: 'Back to the story' })).toBeVisible()
   })
 })
 
-/** Returns the texts rendered smaller than 26 px. Single digits in messages and votes count as icons and are exempt. */
-function findSmallText(page: Page, within = '[data-presentation]'): Promise<readonly string[]> {
-  return page.locator(within).evaluate((room) => {
-    const zoom = (element: Element): number =>
-      (element as unknown as { currentCSSZoom: number }).currentCSSZoom
-    return [...room.querySelectorAll<HTMLElement | SVGTextElement>('*')].flatMap((element) => {
+test('on a projector, every view, card, menu and dialog of the playground is large, and a click lands on its member', async ({
+  page,
+  site,
+}) => {
+  const expectLargeText = async (what: string): Promise<void> => {
+    await waitForQuiet(page)
+    const least = page.viewportSize()!.height / 40
+    expect.soft(await findSmallText(page, 'body', least), what).toEqual([])
+    await page.screenshot({ path: test.info().outputPath(`${what}-${least * 40}.png`) })
+  }
+  await page.goto(`${site}#${PAUSED_HASH}&present=1&motion=reduced`)
+  await waitForIdle(page)
+  for (const view of VIEW_NAMES.toReversed()) {
+    await page.evaluate((one) => window.etcdscope!.show({ view: one }), view)
+    for (const height of [1080, 720]) {
+      await page.setViewportSize({ width: (height * 16) / 9, height })
+      await expectLargeText(view)
+    }
+    const listsDisks = await page.evaluate(() =>
+      window.etcdscope!.drawn().marks.some(({ kind, member }) => kind === 'file' && member === 'n5'),
+    )
+    expect(listsDisks, view).toBe(view === 'wal')
+  }
+  await expect(page.getByTestId('stage').getByText(/^follower · /)).toHaveCount(4)
+  await expect(page.getByTestId('stage').getByText('city=rome', { exact: true })).toHaveCount(5)
+
+  await page.getByRole('button', { name: 'Hide the column' }).click()
+  await page.getByRole('tab', { name: 'Logs' }).click()
+  await waitForQuiet(page)
+  const [x, y, width, height] = await page.evaluate(
+    () =>
+      window.etcdscope!.drawn().marks.find(({ kind, member }) => kind === 'member' && member === 'n4')!.box,
+  )
+  await page.mouse.click(x + width / 2, y + height / 2)
+  await expect(page.locator('button[data-member=n4]')).toHaveAttribute('aria-pressed', 'true')
+  await expectOnScreen(page.locator(':popover-open'))
+  await expectLargeText('card')
+  await page.keyboard.press('Escape')
+  await page.getByRole('button', { name: 'More actions' }).click()
+  await expectOnScreen(page.getByRole('menu'))
+  await expectLargeText('menu')
+  await page.getByRole('menuitem', { name: 'New cluster…' }).click()
+  await expectOnScreen(page.getByRole('dialog'))
+  await expectLargeText('dialog')
+})
+
+/** Returns the texts under `least` pixels on screen. Single digits in messages and votes count as icons and are exempt. */
+function findSmallText(page: Page, within: string, least: number): Promise<readonly string[]> {
+  return page.locator(`:is(${within}) *`).evaluateAll((elements, limit) => {
+    const measureScale = (element: Element): number => {
+      if (element instanceof SVGGraphicsElement) {
+        const { a = 1, b = 0 } = element.getScreenCTM() ?? {}
+        return Math.hypot(a, b)
+      }
+      const box = element.closest<HTMLElement>('[data-scaled], dialog, [popover]')
+      return box === null ? 1 : box.getBoundingClientRect().width / box.offsetWidth
+    }
+    return elements.flatMap((element) => {
       const hasOwnText = [...element.childNodes].some(
         (node) => node.nodeType === 3 && node.textContent?.trim() !== '',
       )
-      const isIcon = element instanceof SVGTextElement && /^\d?$/.test(element.textContent ?? '')
-      if (!hasOwnText || isIcon || element.getBoundingClientRect().width < 2) return []
-      const drawn = element instanceof SVGTextElement ? (element.getCTM()?.a ?? 1) : 1
-      const size = Number.parseFloat(getComputedStyle(element).fontSize) * zoom(element) * Math.abs(drawn)
-      return size < 25.5 ? [`${element.textContent ?? ''}: ${size.toFixed(1)} px`] : []
+      const isIcon = element instanceof SVGTextElement && /^\d?$/.test(element.textContent)
+      if (!hasOwnText || isIcon || element.getBoundingClientRect().width < 4) return []
+      const size = Number.parseFloat(getComputedStyle(element).fontSize) * measureScale(element)
+      return size < limit - 0.1 ? [`${element.textContent}: ${size.toFixed(1)} px`] : []
     })
-  })
+  }, least)
 }
 
 /** Radix renders a popover off screen, and positions it afterward. */

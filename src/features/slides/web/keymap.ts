@@ -22,7 +22,7 @@ export const PRESENTATION_KEYMAP = {
   unblank: { keys: ['Any'], scope },
   showQrCode: { keys: ['q'], scope, help: [scope, (lang) => getLanguagePack(lang).slideLabels.keyQrCode] },
   toggleLogs: { keys: ['v'], scope, help: [scope, (lang) => getLanguagePack(lang).slideLabels.keyLogs] },
-  toggleTools: { keys: ['x'], scope, help: [scope, (lang) => getLanguagePack(lang).slideLabels.keyTools] },
+  breakIn: { keys: ['x'], scope, help: [scope, (lang) => getLanguagePack(lang).slideLabels.keyBreakIn] },
   cancel: { keys: ['Escape'], scope },
   leave: { keys: ['l'], scope },
 } as const satisfies Keymap

@@ -31,7 +31,7 @@ function DefaultCaption() {
   const tourStep = useTourStep()
   // Live narration uses terms that the introductory lessons have not taught yet.
   const isSimple = useIsSimpleLayout()
-  const { captionAuthor } = useCapabilities()
+  const { captionAuthor, isProjected } = useCapabilities()
   const strip = captionAuthor === 'demo' ? <DemoStrip /> : tourStep && <TourGuide step={tourStep} />
   const liveNarration = (
     <>
@@ -47,7 +47,8 @@ function DefaultCaption() {
         <Notices>{!isSimple && liveNarration}</Notices>
       </StoryStrip>
     )
-  // A story that the reader has taken over keeps its strip, which leads back to it.
-  if (storyKind === 'story') return <StoryStrip notice={<Notices />}>{liveNarration}</StoryStrip>
+  // A story that the reader has taken over keeps its strip, which leads back to it. A projector has its own way back.
+  if (storyKind === 'story' && !isProjected)
+    return <StoryStrip notice={<Notices />}>{liveNarration}</StoryStrip>
   return <Notices>{liveNarration}</Notices>
 }

@@ -1,6 +1,6 @@
 import { useRef, type KeyboardEvent, type PointerEvent, useMemo, useState } from 'react'
 
-import { getCssZoom } from '../../ui/kit/use-size.ts'
+import { getScale } from '../../ui/kit/use-size.ts'
 import styles from './ResizeHandle.module.css'
 import { writeBrowserStorage, readBrowserStorage } from '../../session/store/browser-storage.ts'
 
@@ -28,7 +28,7 @@ export function ResizeHandle(props: ResizeHandleProps) {
   const draggedSize = (event: PointerEvent<HTMLDivElement>): number | null =>
     drag.current === null
       ? null
-      : clamp(drag.current.value + (drag.current.from - coordinate(event)) / getCssZoom(event.currentTarget))
+      : clamp(drag.current.value + (drag.current.from - coordinate(event)) / getScale(event.currentTarget))
 
   const onPointerDown = (event: PointerEvent<HTMLDivElement>): void => {
     if (event.button !== 0) return

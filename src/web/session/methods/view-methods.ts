@@ -65,6 +65,10 @@ export function createViewHandlers(store: StoreApi<AppState>) {
 /** Implements `ViewStateMethods.setView`. */
 export function setView(store: StoreApi<AppState>, view: Partial<UiViewState>): void {
   if (view.panel === undefined) return changeView(store, view)
-  const isPlayground = store.getState().route.page === 'playground'
+  const {
+    route,
+    view: { present },
+  } = store.getState()
+  const isPlayground = route.page === 'playground' || present
   changeView(store, { showsSideView: false, ...(isPlayground && { isDetailsOpen: true }), ...view })
 }

@@ -191,9 +191,9 @@ export function isAtLastCaption({ phase, context }: StoryState): boolean {
 /** Returns the layers that the stage draws: those of the story's caption, or without a story those of the view. */
 export function getDetailLevel(
   { phase, context }: StoryState,
-  { detail, simplifiesLessons }: Pick<UiViewState, 'detail' | 'simplifiesLessons'>,
+  { detail, simplifiesLessons, present }: Pick<UiViewState, 'detail' | 'simplifiesLessons' | 'present'>,
 ): StageDetailLevel {
-  if (phase === 'closed') return detail
+  if (phase === 'closed' || (phase === 'takenOver' && present)) return detail
   const caption = getStoryCaptionAt(context.story, context)
   const layers = caption === null && phase === 'loading' ? context.previousLayers : (caption?.layers ?? null)
   const level = getCaptionDetailLevel({

@@ -1,4 +1,5 @@
 import type { Box } from '../../../renderer/graphics/geometry.ts'
+import { getScale, toOwnPixels } from '../kit/use-size.ts'
 
 /** The height in pixels of a row's first line. */
 const LINE_HEIGHT = 28
@@ -13,6 +14,8 @@ export function locateRequestRow(request: number, stage: Element): Box | undefin
   const [origin, bounds] = [stage.getBoundingClientRect(), list.getBoundingClientRect()]
   const own = list.querySelector(`[data-requests~="${request}"]`)?.getBoundingClientRect().top
   const top = own ?? list.querySelector('li:last-child')?.getBoundingClientRect().bottom ?? bounds.top
-  const y = Math.max(bounds.top, Math.min(top, bounds.bottom - LINE_HEIGHT))
-  return { x: bounds.left - origin.left, y: y - origin.top, width: bounds.width, height: LINE_HEIGHT }
+  const scale = getScale(stage)
+  const height = LINE_HEIGHT * scale
+  const y = Math.max(bounds.top, Math.min(top, bounds.bottom - height))
+  return toOwnPixels({ x: bounds.left - origin.left, y: y - origin.top, width: bounds.width, height }, scale)
 }

@@ -1,5 +1,7 @@
 import { type PointerEvent, type RefObject, useLayoutEffect, useRef } from 'react'
 
+import { getScale } from '../kit/use-size.ts'
+
 /** A list that is scrolled to within this many pixels of its end follows the newest row. */
 const END_SLACK = 8
 
@@ -22,13 +24,12 @@ export function useSteadyScroll(scroller: RefObject<HTMLElement | null>) {
     }
     const { element, top = 0 } = pointed.current ?? {}
     if (element?.isConnected === true) {
-      if (Math.abs(element.getBoundingClientRect().top - top) < 1) return
+      if (Math.abs(measure(element, 'top') - top) < 1) return
       pad('paddingTop', 0)
       pad('paddingBottom', 0)
-      const wanted = box.scrollTop + element.getBoundingClientRect().top - top
+      const wanted = box.scrollTop + measure(element, 'top') - top
       pad('paddingTop', -wanted)
-      const end =
-        box.scrollTop + (list?.getBoundingClientRect().bottom ?? 0) - box.getBoundingClientRect().top
+      const end = box.scrollTop + (list === null ? 0 : measure(list, 'bottom')) - measure(box, 'top')
       pad('paddingBottom', wanted + box.clientHeight - end)
       box.scrollTop = wanted
     } else if (element === undefined) {
@@ -37,15 +38,14 @@ export function useSteadyScroll(scroller: RefObject<HTMLElement | null>) {
       if (!follows.current) return
       box.scrollTop = box.scrollHeight
       const current = box.querySelector('[data-open]')
-      if (current !== null)
-        box.scrollTop += Math.min(0, current.getBoundingClientRect().top - box.getBoundingClientRect().top)
+      if (current !== null) box.scrollTop += Math.min(0, measure(current, 'top') - measure(box, 'top'))
     }
     ownTop.current = box.scrollTop
   }
   useLayoutEffect(settle)
   const point = ({ target }: PointerEvent): void => {
     const element = (target as Element).closest('button, li')
-    pointed.current = element && { element, top: element.getBoundingClientRect().top }
+    pointed.current = element && { element, top: measure(element, 'top') }
   }
   return {
     onPointerMove: point,
@@ -59,7 +59,12 @@ export function useSteadyScroll(scroller: RefObject<HTMLElement | null>) {
       ownTop.current = box.scrollTop
       follows.current = box.scrollHeight - box.scrollTop - box.clientHeight < END_SLACK
       const element = pointed.current?.element
-      if (element !== undefined) pointed.current = { element, top: element.getBoundingClientRect().top }
+      if (element !== undefined) pointed.current = { element, top: measure(element, 'top') }
     },
   }
+}
+
+/** Returns an edge's distance from the top of the window, in the pixels in which the element scrolls. */
+function measure(element: Element, edge: 'top' | 'bottom'): number {
+  return element.getBoundingClientRect()[edge] / getScale(element)
 }

@@ -171,7 +171,7 @@ function NoteLine() {
     useUiModeSelector((now) => now.context.isPausedByUser && selectPlaybackMode(now) === 'paused') &&
     hasJustActed
   const isInPast = useApp(({ run, moment }) => (run.userActions.at(-1)?.pos.at ?? 0) > (moment?.pos.at ?? 0))
-  const { isAppPlayground } = useCapabilities()
+  const { isAppPlayground, isProjected } = useCapabilities()
   // The list has its own way back.
   const isListOpen = useApp(({ view }) => view.isListOpen)
   const showsList = use(ColumnContext) || isListOpen
@@ -185,7 +185,7 @@ function NoteLine() {
         </button>
       </p>
     )
-  if (isInPast && isAppPlayground && !showsList)
+  if (isInPast && (isAppPlayground || isProjected) && !showsList)
     return (
       <p className={styles.note}>
         {t('timeline.inPast')} ·{' '}

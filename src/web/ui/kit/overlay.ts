@@ -16,7 +16,7 @@ export function getOverlayProps(className = '') {
 
 /**
  * Returns the element to portal an overlay into, or undefined for the body. Everything outside a modal dialog is inert,
- * and presentation mode zooms only its own subtree.
+ * and presentation mode scales only its own subtree.
  */
 export function findOverlayContainer(trigger: Element | null): Element | undefined {
   return trigger?.closest('dialog, [data-presentation]') ?? undefined

@@ -31,7 +31,7 @@ export function useElementSize<E extends HTMLElement>(): {
 }
 
 function contentBoxOf(element: HTMLElement): ElementSize {
-  const { width, height } = element.getBoundingClientRect()
+  const { width, height } = toOwnPixels(element.getBoundingClientRect(), getScale(element))
   const { paddingLeft, paddingRight, paddingTop, paddingBottom } = getComputedStyle(element)
   // The difference between the offset and client sizes is borders and scrollbars.
   const insetX =
@@ -42,17 +42,28 @@ function contentBoxOf(element: HTMLElement): ElementSize {
   return { width: Math.max(0, width - insetX || 0), height: Math.max(0, height - insetY || 0) }
 }
 
-/** Returns a pointer's position in an element's own pixels, undoing the CSS zoom of presentation mode. */
+/** Returns a pointer's position in an element's own pixels. */
 export function toLocalPoint(
   event: { readonly clientX: number; readonly clientY: number },
   element: Element,
 ): { readonly x: number; readonly y: number } {
   const box = element.getBoundingClientRect()
-  const zoom = getCssZoom(element)
-  return { x: (event.clientX - box.left) / zoom, y: (event.clientY - box.top) / zoom }
+  const scale = getScale(element)
+  return { x: (event.clientX - box.left) / scale, y: (event.clientY - box.top) / scale }
 }
 
-/** Returns an element's effective CSS zoom, or 1 if the browser does not report it. */
-export function getCssZoom(element: Element): number {
-  return (element as { readonly currentCSSZoom?: number }).currentCSSZoom ?? 1
+/**
+ * Returns the window pixels per pixel of an element. It is 1, except inside a box that is marked `data-scaled`. Such a box
+ * is enlarged with a transform, because browsers disagree on how to measure what CSS `zoom` has enlarged.
+ */
+export function getScale(element: Element): number {
+  const box = element.closest('[data-scaled]')
+  return (box && box.getBoundingClientRect().width / parseFloat(getComputedStyle(box).width)) || 1
+}
+
+type Box = ElementSize & { readonly x: number; readonly y: number }
+
+/** Converts a box from window pixels to those of an element with this scale. Its origin stays the window's corner. */
+export function toOwnPixels({ x, y, width, height }: Box, scale: number): Box {
+  return { x: x / scale, y: y / scale, width: width / scale, height: height / scale }
 }

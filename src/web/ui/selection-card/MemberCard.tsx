@@ -9,6 +9,7 @@ import { useApp, useSession, useWorldWithoutTimers, useCapabilities } from '../.
 import { HANDHELD_MEDIA_QUERY } from '../kit/breakpoints.ts'
 import controls from '../kit/controls.module.css'
 import { useMediaQuery, useViewport } from '../kit/use-media.ts'
+import { getScale, toOwnPixels } from '../kit/use-size.ts'
 import { useT } from '../kit/use-t.ts'
 import { playAction } from '../shared/session-actions.ts'
 import { usePlaybackHold } from '../shared/session-hooks.ts'
@@ -34,8 +35,10 @@ export function FloatingMemberCard({ name }: { readonly name: Name }) {
     const button = document.querySelector('button:is([data-member], [data-lane])[aria-pressed=true]')
     if (element?.parentElement == null || element.firstElementChild === null || button === null) return
     if (!element.matches(':popover-open')) element.showPopover()
-    const zoom = element.currentCSSZoom || 1
-    const [member, stage] = [button.getBoundingClientRect(), element.parentElement.getBoundingClientRect()]
+    const scale = getScale(element)
+    const member = toOwnPixels(button.getBoundingClientRect(), scale)
+    const stage = toOwnPixels(element.parentElement.getBoundingClientRect(), scale)
+    const room = toOwnPixels({ x: 0, y: 0, ...viewport }, scale)
     const revealFocus = (): void => {
       const focused = document.querySelector(':focus-visible:not(main)')
       element.toggleAttribute(
@@ -44,8 +47,11 @@ export function FloatingMemberCard({ name }: { readonly name: Name }) {
       )
     }
     const place = (): void => {
-      const box = placeMemberCard(member, stage, element.scrollHeight * zoom, viewport, isRow)
-      for (const [key, pixels] of Object.entries(box)) element.style.setProperty(key, `${pixels / zoom}px`)
+      const box = placeMemberCard(member, stage, element.scrollHeight, room, isRow)
+      // The top layer escapes the transforms around it, so the card scales itself.
+      const placed = { ...box, left: box.left * scale, top: box.top * scale }
+      for (const [key, pixels] of Object.entries(placed)) element.style.setProperty(key, `${pixels}px`)
+      element.style.scale = String(scale)
       revealFocus()
     }
     place()

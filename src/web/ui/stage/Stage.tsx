@@ -66,7 +66,6 @@ import { useSlashGesture } from './controls/Slash.tsx'
 import { playAction } from '../shared/session-actions.ts'
 import type { Name } from '../../../model/name.ts'
 import { TourLineHint } from '../tour/TourLineHint.tsx'
-import { StageCoverContext } from '../shared/stage-cover-context.ts'
 import { passFocusToMember } from '../kit/focus.ts'
 import { SelectionCard, useCardSelection } from './controls/SelectionCard.tsx'
 import { selectDrawnView } from '../../session/inside-member.ts'
@@ -148,10 +147,9 @@ function StageDrawing({
   const [selected, isReducedMotion] = useApp(
     ({ view }) => [view.selection, view.motion === 'reduced'] as const,
   )
-  const { ownsWindow, hasControlBar, captionAuthor } = useCapabilities()
+  const { ownsWindow, hasControlBar, captionAuthor, isProjected } = useCapabilities()
   const isExercise = captionAuthor === 'exercise'
   const hasMenu = hasLayer(emphasis, 'menu')
-  const isCovered = use(StageCoverContext)
   const layout = layoutSeating(seatMembers(world, joining), options)
   // A story stops at its events, which cuts the renderer's glides short.
   const recording = useApp(({ run }) => run.recording)
@@ -197,7 +195,10 @@ function StageDrawing({
   useLayoutEffect(() => registerStageCapture(() => capture()), [])
 
   const canBreak = hasMenu && powerButtons !== undefined
-  const canSlash = canBreak && (options.logs ?? options.inside) === undefined
+  // A lecturer may cut the network of a simple picture too.
+  const canSlash =
+    (canBreak || (isProjected && powerButtons !== undefined)) &&
+    (options.logs ?? options.inside) === undefined
   const slashHandlers = useSlashGesture(world, canSlash ? layout : null)
   const heal = (): void => playAction(session, () => session.act({ kind: 'heal' }))
   const pressHeal = (): void => {
@@ -277,7 +278,7 @@ function StageDrawing({
           layout={layout.logs}
           items={items}
           isPlaying={isPlaying}
-          isInteractive={hasMenu && !isCovered}
+          isInteractive={hasMenu}
           stage={section}
         />
       )}
@@ -314,7 +315,9 @@ function useStageOptions(
   const disabledRules = useApp(({ run: { recording } }) =>
     recording === null || isHalf ? [] : getDisabledSafetyRules(recording.config),
   )
-  const isInStory = useStorySelector(({ context }) => getStoryMode(context) === 'story')
+  const { hidesHints, hasPowerButtons: offersPower, hasActivityList, hasDetails } = useCapabilities()
+  // A lecture that was broken into has the playground's controls, and its picture.
+  const isInStory = useStorySelector(({ context }) => getStoryMode(context) === 'story') && !hasDetails
   const reservesRequests = useStorySelector(
     ({ context: { story } }) => story !== null && listsRequests(story),
   )
@@ -324,7 +327,6 @@ function useStageOptions(
   const logs = useLogsOptions()
   const hasStar = useApp(selectHasStar) && !isInStory
   const slash = useApp(({ view }) => view.slash)
-  const { hidesHints, hasPowerButtons: offersPower, hasActivityList } = useCapabilities()
   const hasPageColumn = use(ColumnContext)
   const pointed = useApp(({ view }) => view.pointedRow?.members)
   const locateRequest = useCallback(
@@ -334,9 +336,8 @@ function useStageOptions(
   )
   const isListed = hasActivityList && !isHalf
   const joining = useJoiningMembers()
-  const isCovered = use(StageCoverContext)
   const isHomework = useIsHomeworkOnPhone()
-  const hasPowerButtons = offersPower && !isHalf && !isCovered && !isHomework
+  const hasPowerButtons = offersPower && !isHalf && !isHomework
   return useMemo(
     () => ({
       size,

@@ -2,7 +2,7 @@ import type { DrawnMark } from '../../../embed/api.d.ts'
 import type { TimeStretch } from '../../../model/panels/sequence.ts'
 import type { StageSize } from '../../../renderer/layout/layout-constraints.ts'
 import { listDrawnItems, type Mark, type ColorToken } from '../../../renderer/graphics/mark.ts'
-import { getCssZoom } from '../kit/use-size.ts'
+import { getScale } from '../kit/use-size.ts'
 import { marksToSvg } from '../../../renderer/to-svg-string.ts'
 import { readCanvasPalette } from './painter/paint-canvas.ts'
 
@@ -87,14 +87,14 @@ function captureStageItems(): readonly DrawnMark[] {
     const drawing = capture()
     if (drawing === null || drawing.element.closest('section[inert]') !== null) return []
     const { left, top } = drawing.element.getBoundingClientRect()
-    const zoom = getCssZoom(drawing.element)
+    const scale = getScale(drawing.element)
     return listDrawnItems(drawing.marks).map(
       ({ id, box: { x, y, width, height }, range, ...item }): DrawnMark => ({
         ...item,
         ...item.entry,
         ...range,
         id: i === 0 ? id : `second:${id}`,
-        box: [left + x * zoom, top + y * zoom, width * zoom, height * zoom],
+        box: [left + x * scale, top + y * scale, width * scale, height * scale],
       }),
     )
   })

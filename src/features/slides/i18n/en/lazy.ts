@@ -34,7 +34,10 @@ const handout = {
 }
 
 const presentation = {
-  away: 'Press PageDown to return to the story.',
+  resume: 'Back to the story',
+  foldColumn: 'Hide the column',
+  unfoldColumn: 'Show the column',
+  previous: 'Back',
   room: 'Presentation mode',
   next: 'Next',
   progress: (p: { n: number; of: number }) => `Step ${p.n} of ${p.of}`,
@@ -42,11 +45,11 @@ const presentation = {
   blank: 'The screen is black. Press any key to return.',
   end: 'The end. Press any key to return.',
   allScenes: 'Stories: j',
-  breakIt: 'Break it: x',
+  breakIt: 'Break in: x',
   showLogs: 'Logs: v',
   showCluster: 'Cluster: v',
-  putAway: 'Hide: Esc',
   code: 'QR: q',
+  codeLabel: 'Show a QR code',
   exit: 'Exit: Esc',
   exitLabel: 'Exit the presentation',
   qr: 'Open this moment on your phone.',

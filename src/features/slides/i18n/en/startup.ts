@@ -7,15 +7,15 @@ const slideLabels = {
   handout: 'Handout',
   slides: 'Slides (PDF)',
   present: 'Present your cluster',
-  presentAbout: 'Show your cluster full screen, with captions large enough for a classroom.',
+  presentAbout: 'Show the playground full screen, large enough for a classroom.',
   export: 'Export for slides',
   exportAbout: 'Save your run as an SVG or a PNG, with captions.',
-  keyNext: 'previous, next caption; a click also advances',
+  keyNext: 'previous, next caption',
   keyStories: 'list all stories',
   keyHide: 'hide, show captions',
   keyQrCode: 'show a QR code',
   keyLogs: 'switch between cluster and logs',
-  keyTools: 'inject a failure',
+  keyBreakIn: 'break into a story',
   keyBlack: 'black screen',
 }
 

@@ -35,7 +35,10 @@ const handout: Catalog<'handout'> = {
 }
 
 const presentation: Catalog<'presentation'> = {
-  away: '按 PageDown 回到刚才的故事。',
+  resume: '回到故事',
+  foldColumn: '收起侧栏',
+  unfoldColumn: '展开侧栏',
+  previous: '上一步',
   room: '讲课模式',
   next: '下一步',
   progress: (p) => `第 ${p.n} 步，共 ${p.of} 步`,
@@ -43,11 +46,11 @@ const presentation: Catalog<'presentation'> = {
   blank: '屏幕已变黑，按任意键回来。',
   end: '讲完了。按任意键回到画面。',
   allScenes: '目录：j',
-  breakIt: '动手破坏：x',
+  breakIt: '自己动手：x',
   showLogs: '日志：v',
   showCluster: '集群：v',
-  putAway: '收起：Esc',
   code: '二维码：q',
+  codeLabel: '显示二维码',
   exit: '退出：Esc',
   exitLabel: '退出讲课模式',
   qr: '扫一扫，在手机上打开这一刻。',

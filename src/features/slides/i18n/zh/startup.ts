@@ -8,15 +8,15 @@ const slideLabels: Catalog<'slideLabels'> = {
   handout: '讲义',
   slides: '幻灯片（PDF）',
   present: '演示你的集群',
-  presentAbout: '全屏显示你的集群，解说大到整个教室都看得清。',
+  presentAbout: '全屏显示你的集群和全部操作，大到整个教室都看得清。',
   export: '导出到幻灯片',
   exportAbout: '把你的运行存为带解说的 SVG 或 PNG。',
-  keyNext: '上一句、下一句；点一下画面也是下一句',
+  keyNext: '上一句、下一句',
   keyStories: '列出所有故事',
   keyHide: '隐藏、显示解说',
   keyQrCode: '显示二维码',
   keyLogs: '切换集群和日志视图',
-  keyTools: '注入故障',
+  keyBreakIn: '打断故事，自己动手',
   keyBlack: '黑屏',
 }
 

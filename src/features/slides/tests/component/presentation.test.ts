@@ -12,6 +12,7 @@ import {
   chooseFromMenu,
   clickButton,
   clickPowerButton,
+  readClusterStatus,
   readStoryState,
 } from '../../../../../tests/support/page/user-actions.ts'
 import { playBuiltInStory } from '../../../../../tests/support/play-story.ts'
@@ -78,13 +79,13 @@ test('in the lecture, a second press skips only the motion, the menu jumps to a 
   expect(page.getByRole('button', { name: /^Figure 8/ })).toHaveFocus()
   await page.user.keyboard('{Enter}')
   expectStep(page, 'figure-8', 1)
-  expect(page.queryByRole('toolbar')).toBeNull()
+  expect(page.queryByRole('button', { name: 'Add member' })).toBeNull()
 })
 
 /** Returns the title of the outline or of the recap's slide, or null if a story is on screen. */
 const readSlideTitle = (page: Page) => page.document.querySelector('main:has(table) h2')?.textContent ?? null
 const readPart = (page: Page) =>
-  page.document.querySelector('[data-presentation] > ol > [aria-current]')?.textContent ?? null
+  page.document.querySelector('[data-lecture] > div > ol > [aria-current]')?.textContent ?? null
 
 test('every press of Page Down shows new text, from the outline through the recap to the end', async () => {
   const page = await openPage('#playlist=raft-lecture&present=1')
@@ -156,14 +157,48 @@ test.each(['Slides (PDF)', 'Handout'])('%s has the outline and the recap', async
   ])
 })
 
-test('after the presenter crashes a member, Escape closes only the toolbar, and the story continues', async () => {
+function expectPlayground(page: Page): void {
+  expect(isPresenting(page)).toBe(true)
+  expect(page.queryByRole('banner')).toBeNull()
+  expect(page.getByRole('button', { name: 'Add member' })).toBeInTheDocument()
+  expect(page.getByRole('tab', { name: 'WAL' })).toBeInTheDocument()
+  expect(page.getByRole('group', { name: 'Playback' })).toBeInTheDocument()
+  expect(page.getByRole('region', { name: 'What happened' })).toBeInTheDocument()
+  expect(readClusterStatus(page)).toMatch(/\d of \d .*, \d needed/)
+}
+
+test('the playground keeps its controls, its column folds away, and Escape closes a card before it exits', async () => {
+  const page = await openPage('#t=12s&play=0&present=1')
+  expectPlayground(page)
+  await clickButton(page, 'Hide the column')
+  expect(page.queryByRole('button', { name: 'An election' })).toBeNull()
+  await clickButton(page, 'Show the column')
+  expect(page.getByRole('button', { name: 'An election' })).toBeInTheDocument()
+  await page.user.keyboard('2{Escape}')
+  expect(page.queryByRole('button', { name: /^n2/, pressed: true })).toBeNull()
+  expectPlayground(page)
+  await page.user.keyboard('{Escape}')
+  expect(isPresenting(page)).toBe(false)
+})
+
+test('a click on a lecture’s stage breaks in, and does not advance it', async () => {
+  const page = await openPage('#scene=up-to-date-log&step=3&present=1')
+  await page.user.click(page.getByTestId('stage'))
+  expectPlayground(page)
+  await clickButton(page, 'Back to the story')
+  await page.runUntil(() => readStoryState(page) === 'here')
+  expectStep(page, 'up-to-date-log', 3)
+  await clickButton(page, 'Next')
+  await page.runUntil(() => readStoryState(page) === 'here')
+  expectStep(page, 'up-to-date-log', 4)
+})
+
+test('a power button breaks into a lecture, and Page Down returns to it', async () => {
   const hash = '#playlist=raft-lecture&scene=single-server&step=4'
   const page = await openPage(`${hash}&present=1`)
-  await page.user.keyboard('x')
   await clickPowerButton(page, 'n1')
-  expect(page.document.body).toHaveTextContent('Press PageDown to return')
-  await page.user.keyboard('{Escape}')
-  expect(page.queryByRole('toolbar')).toBeNull()
+  expectPlayground(page)
+  expect(page.getByRole('button', { name: 'Crash n1' })).toBeInTheDocument()
   await page.user.keyboard('{PageDown}')
   expectStep(page, 'single-server', 4)
   await page.user.keyboard('q')
@@ -184,19 +219,21 @@ test('V switches to the Logs view and back', async () => {
 
 test('a playground run advances one caption at a time and pauses at each', async () => {
   const page = await openPage('#seed=12&t=1.2s&play=0&present=1')
-  expect(readCaptions(page).caption).toContain('n3 is elected leader')
-  const captions: (string | null)[] = []
+  const readCaption = () => page.document.querySelector('[data-narration]')?.textContent ?? ''
+  expect(readCaption()).toContain('n3 is elected leader')
+  const captions: string[] = []
   for (let i = 0; i < 3; i++) {
-    captions.push(readCaptions(page).caption)
+    captions.push(readCaption())
     await page.user.keyboard('{PageDown}')
-    await page.runUntil(() => readCaptions(page).caption !== captions[i])
+    await page.runUntil(() => !page.api.state().playing)
+    await page.runFor(100)
   }
   expect(new Set(captions).size).toBe(3)
   const { traceHash } = page.api.state()
   await page.runFor(400)
   expect(page.api.state().traceHash).toBe(traceHash)
   await page.user.keyboard('{PageUp}')
-  expect(readCaptions(page).caption).toBe(captions[2])
+  expect(readCaption()).toBe(captions[2])
 })
 
 test('a reload stays on a slide of the recap', async () => {

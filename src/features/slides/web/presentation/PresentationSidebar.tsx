@@ -1,6 +1,7 @@
 import type { PlayedStoryCaption, PlayedStory } from '../../../../story/story.ts'
 import { LazyStoryFigure } from '../../../../web/ui/panels/LazyStoryFigure.tsx'
 import styles from './PresentationSidebar.module.css'
+import { Scaled } from './Scaled.tsx'
 import { hasStoryFigure, replacesCluster } from '../../../../story/page/side-view.ts'
 
 /** Shows a step's figure beside the stage. A step without one leaves that room empty. */
@@ -9,7 +10,9 @@ export function PresentationSidebar({ caption }: { readonly caption: PlayedStory
   return (
     <aside className={`${styles.room} ${styles.board}`}>
       <div className={styles.figure}>
-        <LazyStoryFigure shown={caption.sideView} />
+        <Scaled by={1.62}>
+          <LazyStoryFigure shown={caption.sideView} />
+        </Scaled>
       </div>
     </aside>
   )

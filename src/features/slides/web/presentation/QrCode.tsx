@@ -1,7 +1,7 @@
 import { encode } from 'uqr'
 
 import { useT } from '../../../../web/ui/kit/use-t.ts'
-import styles from './PresentationView.module.css'
+import styles from './PresentationScreen.module.css'
 
 /**
  * Maximum link length for a QR code. A longer one needs over 117 modules per side, too dense to scan from the back of a

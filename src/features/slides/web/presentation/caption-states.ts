@@ -4,7 +4,7 @@ import {
   positionOfStep,
   type StoryPosition,
 } from '../../../../web/session/story/story-position.ts'
-import { getStoryMode, type StoryState } from '../../../../web/session/story/story-state.ts'
+import type { StoryState } from '../../../../web/session/story/story-state.ts'
 import { listStoryVariants, type PlayedStory } from '../../../../story/story.ts'
 
 /** The state that decides the text under the stage: the story's, and the answer that led there. */
@@ -13,11 +13,9 @@ export interface CaptionState {
   readonly turn?: StepMachineState['context']['turn']
 }
 
-/** Returns a state for each text that the open story can show. Empty while it loads. Free play and an exercise have one. */
+/** Returns a state for each text that the open story can show. Empty while it loads. */
 export function listCaptionStates(now: StoryState): readonly CaptionState[] {
   const { context } = now
-  const mode = getStoryMode(context)
-  if (mode === null || (mode === 'exercise' && context.story !== null)) return [{ now }]
   if (context.story === null) return []
   const listStates = (story: PlayedStory): readonly CaptionState[] => {
     const restAt = (position: StoryPosition): StoryState => ({
@@ -38,5 +36,5 @@ export function listCaptionStates(now: StoryState): readonly CaptionState[] {
       }),
     ])
   }
-  return [...listStoryVariants(context.story).flatMap(listStates), { now: { phase: 'takenOver', context } }]
+  return listStoryVariants(context.story).flatMap(listStates)
 }

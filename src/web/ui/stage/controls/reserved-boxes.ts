@@ -1,4 +1,5 @@
 import type { Box } from '../../../../renderer/graphics/geometry.ts'
+import type { StageSize } from '../../../../renderer/layout/layout-constraints.ts'
 import { CONTAINER_HEIGHTS, CONTAINER_WIDTHS } from '../../kit/breakpoints.ts'
 
 /**
@@ -6,13 +7,14 @@ import { CONTAINER_HEIGHTS, CONTAINER_WIDTHS } from '../../kit/breakpoints.ts'
  * includes a margin below for a power button, which sticks out of its member.
  */
 const STATUS_SIZE = { width: 420, height: 34 + 12 }
+const PROJECTOR_BAR_HEIGHT = 42
 
 /**
  * Returns the boxes, in stage pixels, that floating controls cover and the drawing must avoid. They match
  * `StageControls.module.css`. The boot script uses this too, so it has no React.
  */
 export function listReservedBoxes(
-  { width, height }: Pick<Box, 'width' | 'height'>,
+  { width, height, isPresenting = false }: StageSize,
   {
     hasStatus,
     hasTabs,
@@ -20,6 +22,8 @@ export function listReservedBoxes(
     isInside = false,
   }: Readonly<Record<'hasStatus' | 'hasTabs' | 'hasNotation', boolean>> & { readonly isInside?: boolean },
 ): readonly Box[] {
+  // A projector has no height to spare, so its controls share one line.
+  if (isPresenting) return hasTabs || hasStatus ? [{ x: 0, y: 0, width, height: PROJECTOR_BAR_HEIGHT }] : []
   const isStacked = width < CONTAINER_WIDTHS.xl
   const centered = (wanted: number) => {
     const fitted = Math.min(wanted, width - 16)

@@ -2,6 +2,7 @@ import { use, useMemo } from 'react'
 
 import { hasLayer } from '../../../../model/frames/layers.ts'
 import type { Box } from '../../../../renderer/graphics/geometry.ts'
+import type { StageSize } from '../../../../renderer/layout/layout-constraints.ts'
 import { useApp, useDetailLevel, useCapabilities } from '../../../session/session-context.tsx'
 import { PHONE_MEDIA_QUERY } from '../../kit/breakpoints.ts'
 import { useMediaQuery } from '../../kit/use-media.ts'
@@ -61,17 +62,11 @@ export function useStageControls() {
 }
 
 /** Returns the boxes that the stage's floating controls cover now. */
-export function useReservedBoxes({
-  width,
-  height,
-}: {
-  readonly width: number
-  readonly height: number
-}): readonly Box[] {
+export function useReservedBoxes({ width, height, isPresenting = false }: StageSize): readonly Box[] {
   const { hasStatus, hasTabs, hasNotation, isInside } = useStageControls()
   return useMemo(
-    () => listReservedBoxes({ width, height }, { hasStatus, hasTabs, hasNotation, isInside }),
-    [width, height, hasStatus, hasTabs, hasNotation, isInside],
+    () => listReservedBoxes({ width, height, isPresenting }, { hasStatus, hasTabs, hasNotation, isInside }),
+    [width, height, isPresenting, hasStatus, hasTabs, hasNotation, isInside],
   )
 }
 

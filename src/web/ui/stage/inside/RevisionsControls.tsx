@@ -18,7 +18,7 @@ import { boxAround, boxCenter, type Box } from '../../../../renderer/graphics/ge
 import type { RevisionLine } from '../../../../renderer/shared/input.ts'
 import { selectStorage } from '../../../session/inside-member.ts'
 import { useApp, useSession } from '../../../session/session-context.tsx'
-import { getCssZoom } from '../../kit/use-size.ts'
+import { getScale } from '../../kit/use-size.ts'
 import { useEmphasis } from '../../shared/use-emphasis.ts'
 import { usePlaybackHold } from '../../shared/session-hooks.ts'
 import { useInsideOptions } from './inside-selection.ts'
@@ -113,11 +113,11 @@ function LineHandle(props: LineHandleProps) {
   const handlePointerDown = (event: PointerEvent<HTMLDivElement>): void => {
     const { clientX: startX, currentTarget } = event
     const regions = measureRegions(props.space, emphasis, { key, canAct: true })
-    const [revisionAt, zoom] = [
+    const [revisionAt, scale] = [
       measureDrag(props, revision, { regions, key, line }),
-      getCssZoom(currentTarget),
+      getScale(currentTarget),
     ]
-    drag.current = (clientX) => revisionAt((clientX - startX) / zoom)
+    drag.current = (clientX) => revisionAt((clientX - startX) / scale)
     capturePointer(event)
     clickX.current = isMoved ? null : startX
     moveRevisionLine(session, kind, revisionAt(0))

@@ -23,7 +23,7 @@ export function StagePicture({ drawer, size, snapshot: { isPlaying, marks } }: P
   const parent = useRef<HTMLDivElement>(null)
   const [isCanvasShown, setCanvasShown] = useState(false)
   const theme = useSyncExternalStore(watchTheme, () => themeVersion)
-  // Resizing or zooming the window can change the stage's CSS zoom.
+  // Resizing the window changes the scale of a presentation.
   const viewport = useViewport()
   const pixelRatio = usePixelRatio()
   const currentMarks = useEffectEvent(() => drawer.marks())

@@ -1,7 +1,7 @@
 import type { StageSize } from '../../../../renderer/layout/layout-constraints.ts'
 import type { Mark } from '../../../../renderer/graphics/mark.ts'
 import { isAsleep, subscribeToSleep } from '../../../session/presence.ts'
-import { getCssZoom } from '../../kit/use-size.ts'
+import { getScale } from '../../kit/use-size.ts'
 import { readCanvasPalette } from './paint-canvas.ts'
 import { diffDrawings, type PaintRequest, type PaintResponse } from './paint-protocol.ts'
 
@@ -55,8 +55,7 @@ export class RemoteCanvas {
   /** Adds the canvas to `parent`. It is transparent until the first drawing is on the screen, when `onShown` is called. */
   constructor(parent: HTMLElement, size: StageSize, onShown: () => void) {
     const { id, element } = this
-    // Presentation mode scales the whole stage with CSS zoom.
-    const pixelRatio = Math.min(MAX_PIXEL_RATIO, devicePixelRatio) * getCssZoom(parent)
+    const pixelRatio = Math.min(MAX_PIXEL_RATIO, devicePixelRatio) * getScale(parent)
     element.width = Math.round(size.width * pixelRatio)
     element.height = Math.round(size.height * pixelRatio)
     parent.append(element)
