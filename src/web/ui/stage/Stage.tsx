@@ -261,7 +261,7 @@ function StageDrawing({
         <PowerButtons
           world={world}
           layout={layout}
-          isWholeDisc={!hasMenu && !isExercise}
+          isWholeDisc={!hasMenu && !isExercise && !isProjected}
           onHover={hoverPower}
         />
       )}
@@ -278,7 +278,7 @@ function StageDrawing({
           layout={layout.logs}
           items={items}
           isPlaying={isPlaying}
-          isInteractive={hasMenu}
+          isInteractive={hasMenu && !(isProjected && captionAuthor === 'story')}
           stage={section}
         />
       )}

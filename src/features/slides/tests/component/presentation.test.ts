@@ -181,10 +181,11 @@ test('the playground keeps its controls, its column folds away, and Escape close
   expect(isPresenting(page)).toBe(false)
 })
 
-test('a click on a lecture’s stage breaks in, and does not advance it', async () => {
+test('a click on a lecture’s stage breaks in, does not advance it, and leads back even after a demo', async () => {
   const page = await openPage('#scene=up-to-date-log&step=3&present=1')
   await page.user.click(page.getByTestId('stage'))
   expectPlayground(page)
+  await clickButton(page, 'Heartbeats')
   await clickButton(page, 'Back to the story')
   await page.runUntil(() => readStoryState(page) === 'here')
   expectStep(page, 'up-to-date-log', 3)

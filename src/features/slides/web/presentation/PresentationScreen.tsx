@@ -9,6 +9,7 @@ import {
   useSession,
   useStorySelector,
 } from '../../../../web/session/session-context.tsx'
+import { getStoryMode } from '../../../../web/session/story/story-state.ts'
 import controls from '../../../../web/ui/kit/controls.module.css'
 import { lazyComponent } from '../../../../web/ui/kit/lazy-component.tsx'
 import { isOverlayOpen } from '../../../../web/ui/kit/overlay.ts'
@@ -57,6 +58,7 @@ export function PresentationScreen() {
     if (checkShareable(session)) setBlank('qr')
   }
   const isEscapeTaken = useIsEscapeTaken(isLecture)
+  const resume = useResume(isLecture)
   useKeyboardShortcuts(() => setDialog('help'))
   useShortcuts(PRESENTATION_KEYMAP, () => ({
     listStories: hasPlaces && (() => setDialog('stories')),
@@ -99,7 +101,7 @@ export function PresentationScreen() {
           onEnd={() => setBlank('end')}
         />
       ) : (
-        <ProjectedPlayground {...shared} width={width} />
+        <ProjectedPlayground {...shared} width={width} onResume={resume} />
       )}
       {dialog === 'help' && <HelpDialog onClose={() => setDialog(null)} />}
       {dialog === 'stories' && <SceneListDialog items={places} onClose={() => setDialog(null)} />}
@@ -114,6 +116,26 @@ export function PresentationScreen() {
       )}
     </Scaled>
   )
+}
+
+/**
+ * Returns the action that leads back to the story that the presenter broke into, or null if there is none. It outlasts a demo
+ * or a new cluster, which close the story.
+ */
+function useResume(isLecture: boolean): (() => void) | null {
+  const session = useSession()
+  const { phase, context } = useStorySelector((now) => now)
+  const [left, setLeft] = useState<typeof context | null>(null)
+  if (isLecture && left !== null) setLeft(null)
+  if (!isLecture && phase === 'takenOver' && left !== context && getStoryMode(context) === 'story')
+    setLeft(context)
+  if (left?.source == null) return null
+  const { source, step } = left
+  return () => {
+    session.select(null)
+    if (phase === 'takenOver') session.sendToStory({ type: 'GO' })
+    else session.openStory(source, step)
+  }
 }
 
 /** Returns whether Escape has something to close before it ends the presentation: a card, a line or a demo. */

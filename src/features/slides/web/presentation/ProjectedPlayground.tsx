@@ -7,12 +7,7 @@ import { ActionBar } from '../../../../web/layouts/deferred.ts'
 import { PanelPortalHost, SidePanelBody } from '../../../../web/layouts/regions/SidePanelBody.tsx'
 import { StageBody } from '../../../../web/layouts/regions/StageBody.tsx'
 import { WhyDock } from '../../../../web/layouts/regions/WhyDock.tsx'
-import {
-  useApp,
-  useCapabilities,
-  useSession,
-  useStorySelector,
-} from '../../../../web/session/session-context.tsx'
+import { useApp, useCapabilities, useSession } from '../../../../web/session/session-context.tsx'
 import controls from '../../../../web/ui/kit/controls.module.css'
 import { ErrorBoundary } from '../../../../web/ui/kit/ErrorBoundary.tsx'
 import { useT } from '../../../../web/ui/kit/use-t.ts'
@@ -32,12 +27,15 @@ export function ProjectedPlayground({
   width,
   hasCaption,
   isBlank,
+  onResume,
   onQrCode,
   onLeave,
 }: {
   readonly width: number
   readonly hasCaption: boolean
   readonly isBlank: boolean
+  /** Returns to the story that was broken into, if any. */
+  readonly onResume: (() => void) | null
   readonly onQrCode: () => void
   readonly onLeave: () => void
 }) {
@@ -45,22 +43,17 @@ export function ProjectedPlayground({
   const own = useT('presentation')
   const session = useSession()
   const { hasActionBar, hasDetails, captionAuthor } = useCapabilities()
-  const isAway = useStorySelector(({ phase }) => phase === 'takenOver')
   const [isFolded, setFolded] = useRetainedState('column is folded', false)
   const hasPanel = useApp(({ view }) => view.isDetailsOpen) && hasDetails
   const hasColumn = hasDetails && !isFolded && !hasPanel
   const isWhyBeside = useWhyCard().target !== null && !hasPanel
   const stepper = useRunStepper()
-  const resume = (): void => {
-    session.select(null)
-    session.sendToStory({ type: 'GO' })
-  }
   useShortcuts(PRESENTATION_KEYMAP, () => ({
     // A demo has the keys of a story.
     step:
       !isBlank &&
       captionAuthor !== 'demo' &&
-      ((key) => (key === 'PageUp' ? stepper.back() : isAway ? resume() : stepper.next())),
+      ((key) => (key === 'PageUp' ? stepper.back() : (onResume ?? stepper.next)())),
   }))
   const toggleColumn = (): void => {
     setFolded(hasColumn)
@@ -100,8 +93,13 @@ export function ProjectedPlayground({
             )}
             <IconButton icon={QrCode} label={own('codeLabel')} aria-keyshortcuts="q" onClick={onQrCode} />
             <IconButton icon={X} label={own('exitLabel')} onClick={onLeave} />
-            {isAway && (
-              <button type="button" className={controls.button} aria-keyshortcuts="PageDown" onClick={resume}>
+            {onResume !== null && (
+              <button
+                type="button"
+                className={controls.button}
+                aria-keyshortcuts="PageDown"
+                onClick={onResume}
+              >
                 {own('resume')}
               </button>
             )}
