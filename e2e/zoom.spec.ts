@@ -44,6 +44,12 @@ test('zooming in never makes a member smaller, and keeps the actions and the cap
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeInViewport({ ratio: 1 })
 })
 
+test('in a zoomed window, a story’s Next stays in view', async ({ page, site }) => {
+  await page.setViewportSize({ width: 1093, height: 520 })
+  await page.goto(`${site}#scene=two-replicas`)
+  await expect(page.getByRole('button', { name: /^Next/ })).toBeInViewport({ ratio: 1 })
+})
+
 test('zooming in never makes a figure’s member smaller', async ({ page, site }) => {
   await openHostPage(page, site, '<etcd-scope playground></etcd-scope>')
   const figure = page.locator('etcd-scope')
