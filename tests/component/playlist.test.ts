@@ -21,15 +21,16 @@ test('a playlist takes a story’s Markdown or link, and its own link plays them
   }
   for (const [text, problem] of [
     ['hello', 'neither a story'],
+    ['#playlist=two-replicas,no-such-story', 'neither a story'],
     [writeStory('Typo', 'crsh n1'), 'does not play'],
-    [`${writeStory('Task')}\n~~~lab solution\ncrash n1\n~~~`, 'solution'],
+    [`${writeStory('Task')}\n~~~ lab  solution\ncrash n1\n~~~`, 'solution'],
     [`#playlist=${Array.from({ length: 11 }, (_, i) => nameStory(`S${i}`)).join()}`, 'at most 10'],
   ] as const) {
     await add(text)
     expect(editor.getByRole('alert')).toHaveTextContent(problem)
   }
   await add(writeStory('<b>One</b>'))
-  await add(`https://example.com/#story=${compressTextForUrl(writeStory('Two'))}`)
+  await add(`Try [this](https://example.com/#story=${compressTextForUrl(writeStory('Two'))}).`)
   await page.user.selectOptions(editor.getByRole('combobox'), 'two-replicas')
   expect(readTexts(editor.getAllByRole('listitem'))).toEqual(['<b>One</b>', 'Two', 'Why not two replicas?'])
   await clickButton(page, 'Copy link')
@@ -42,6 +43,19 @@ test('a playlist takes a story’s Markdown or link, and its own link plays them
     await clickButton(reader, /^Next/)
   }
   expect(reader.getByRole('banner')).toHaveTextContent('Why not two replicas?')
+  await clickButton(page, 'Clear')
+  expect(editor.queryAllByRole('listitem')).toEqual([])
+})
+
+test('a solved exercise of one’s own leads on to the playlist’s next story', async () => {
+  const task = writeStory('Task', 'wait until leader\ngoal Stop n2: n2 is down')
+  const page = await openPage(`#playlist=story.${compressTextForUrl(task)},${nameStory('After')}`, STILL)
+  await clickButton(page, /^Begin/)
+  await clickButton(page, /^Crash n2/)
+  await page.runFor(5000)
+  expect(page.getByRole('textbox', { name: /name/i })).toBeVisible()
+  await clickButton(page, 'Next')
+  expect(page.getByRole('banner')).toHaveTextContent('After')
 })
 
 test('a playlist’s link skips a damaged story, and is refused if it has too many', async () => {

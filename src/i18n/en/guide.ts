@@ -94,7 +94,9 @@ export const guide = {
   wholeLecture: 'All the stories of the lecture',
   ownStory: 'Your own story: paste its link or its Markdown',
   addOwnStory: 'Add',
-  notAStory: 'This is neither a story nor a whole link to one.',
+  clearPlaylist: 'Clear',
+  notAStory:
+    'This is neither a story nor a whole link to one. The story editor shows any mistake in a story’s Markdown.',
   hasSolution:
     'Students could read this exercise’s solution. Remove it, or paste the link from the story editor.',
   storyFails: 'This story does not play. The story editor shows the line at fault.',

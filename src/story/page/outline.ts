@@ -4,6 +4,7 @@ import type { Emphasis } from '../../model/frames/emphasis.ts'
 import { DEFAULT_RECORDING } from '../../model/recording/default-recordings.ts'
 import { ConditionSyntaxError } from '../conditions/parse-condition.ts'
 import {
+  listLabBlocks,
   StoryError,
   type StoryMarkdownBlock,
   type LabBlock,
@@ -13,7 +14,7 @@ import {
   type StoryProse,
 } from './page.ts'
 import { indexWrites, parseCaptionPlaceholder, type CaptionPlaceholderEvaluator } from './placeholders.ts'
-import { findSetupEnd, isPlainStory, isScriptStory, listLabBlocks } from './plain-story.ts'
+import { findSetupEnd, isPlainStory, isScriptStory } from './plain-story.ts'
 import {
   keepLateSettingsInPlace,
   parseStoryLine,

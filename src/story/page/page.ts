@@ -116,3 +116,11 @@ export class StoryError extends Error {
 export function proseToText(prose: StoryProse): string {
   return prose.map(({ kind, text }) => (kind === 'placeholder' ? `{${text}}` : text)).join('')
 }
+
+/** Returns all `lab` blocks, including those under answers. */
+export function listLabBlocks(blocks: readonly StoryMarkdownBlock[]): readonly LabBlock[] {
+  return blocks.flatMap((block) => {
+    if (block.kind === 'list') return block.items.flatMap((item) => listLabBlocks(item.blocks))
+    return block.kind === 'lab' ? [block] : []
+  })
+}

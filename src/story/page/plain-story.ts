@@ -1,4 +1,4 @@
-import type { LabBlock, ParsedStoryPage, StoryMarkdownBlock } from './page.ts'
+import { type LabBlock, listLabBlocks, type ParsedStoryPage } from './page.ts'
 import { parseStoryLine, type StoryLineAction } from './script-line.ts'
 
 /** The lines with which an author takes charge of the picture and its timing. */
@@ -41,12 +41,4 @@ export function findSetupEnd({ blocks }: ParsedStoryPage): number | null {
   const [first, second] = blocks
   // A `lab if` block only continues the step for some values of a slider.
   return first?.kind === 'lab' && second?.kind === 'lab' && second.onlyFor === undefined ? second.line : null
-}
-
-/** Returns all `lab` blocks, including those under answers. */
-export function listLabBlocks(blocks: readonly StoryMarkdownBlock[]): readonly LabBlock[] {
-  return blocks.flatMap((block) => {
-    if (block.kind === 'list') return block.items.flatMap((item) => listLabBlocks(item.blocks))
-    return block.kind === 'lab' ? [block] : []
-  })
 }

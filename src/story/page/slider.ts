@@ -1,7 +1,7 @@
 /** The `slider` directive, which turns one page into an ordinary story for each of several values. */
 import {
+  listLabBlocks,
   StoryError,
-  type LabBlock,
   type LabBlockLine,
   type StoryMarkdownBlock,
   type StoryProse,
@@ -119,11 +119,4 @@ function joinConditionalBlocks(blocks: readonly StoryMarkdownBlock[]): readonly 
 
 function isSliderLine({ text }: LabBlockLine): boolean {
   return /^slider(\s|$)/.test(text)
-}
-
-function listLabBlocks(blocks: readonly StoryMarkdownBlock[]): readonly LabBlock[] {
-  return blocks.flatMap((block) => {
-    if (block.kind === 'list') return block.items.flatMap((item) => listLabBlocks(item.blocks))
-    return block.kind === 'lab' ? [block] : []
-  })
 }

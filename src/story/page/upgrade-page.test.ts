@@ -5,7 +5,7 @@ import { readGuide } from '../../node/read-guide.ts'
 import { checkStory } from '../../sim/story/check-story.ts'
 import { parseStory } from '../../sim/story/play-story.ts'
 import { parseStoryPage } from './parse-page.ts'
-import { listLabBlocks } from './plain-story.ts'
+import { listLabBlocks } from './page.ts'
 import { upgradeStoryPage } from './upgrade-page.ts'
 
 const story = (lines: string, rest = ''): string =>

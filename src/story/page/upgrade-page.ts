@@ -1,6 +1,5 @@
 import { findEarlierStoryVersion, migrateStoryScript, type StoryScript } from '../../migrations/story.ts'
-import type { ParsedStoryPage, StoryMarkdownBlock } from './page.ts'
-import { listLabBlocks } from './plain-story.ts'
+import { listLabBlocks, type ParsedStoryPage, type StoryMarkdownBlock } from './page.ts'
 
 /** Returns a page with its `lab` blocks in today's form. Call it after a slider's value is filled in, which can be any word. */
 export function upgradeStoryPage(page: ParsedStoryPage): ParsedStoryPage {

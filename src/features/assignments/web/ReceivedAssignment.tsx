@@ -27,6 +27,7 @@ import {
   EditorStatusStrip,
   type AuthoringStripProps,
 } from './EditorFrame.tsx'
+import { goToNextStory, useGuideForNavigation } from '../../../web/ui/story/story-navigation.ts'
 import { SolutionComparison } from './SolutionComparison.tsx'
 import styles from './Authoring.module.css'
 import { getLanguagePack } from '../../../i18n/translator.ts'
@@ -327,6 +328,7 @@ export function ReceivedAssignmentStrip({ children, withNotices }: AuthoringStri
           <button type="button" className={controls.link} onClick={again}>
             {t('again')}
           </button>
+          {source?.list !== undefined && <NextInPlaylist />}
         </>
       }
     >
@@ -341,5 +343,16 @@ export function ReceivedAssignmentStrip({ children, withNotices }: AuthoringStri
         }}
       />
     </EditorStatusStrip>,
+  )
+}
+
+function NextInPlaylist() {
+  const t = useT('guide')
+  const session = useSession()
+  const guide = useGuideForNavigation()
+  return (
+    <button type="button" className={controls.link} onClick={() => goToNextStory(session, guide)}>
+      {t('next')}
+    </button>
   )
 }

@@ -100,6 +100,9 @@ export function PlaylistEditor({ guide, onClose }: { readonly guide: Guide; read
       {isFull && <p role="alert">{t('playlistFull', PLAYLIST_LIMITS)}</p>}
       <footer>
         <span role="status">{copy.link !== link ? '' : copy.isDone ? t('copied') : link}</span>
+        <button type="button" className={controls.button} disabled={list === ''} onClick={() => setNames([])}>
+          {t('clearPlaylist')}
+        </button>
         <button type="button" className={controls.button} onClick={onClose}>
           {t('close')}
         </button>

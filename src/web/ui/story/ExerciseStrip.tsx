@@ -237,7 +237,7 @@ function ExerciseNav({ now, guide, children }: ExerciseProps & { readonly childr
           className={`${controls.button} ${isSolved ? controls.solid : ''} ${styles.next}`}
           onClick={() => goToNextStory(session, guide)}
         >
-          {t(next === null ? 'finish' : 'nextExercise')}
+          {t(next === null ? 'finish' : source?.list === undefined ? 'nextExercise' : 'next')}
         </button>
       )}
       {children}
