@@ -170,7 +170,8 @@ export function useRepairLinks(event: TraceEvent | null = null): readonly Offer[
   if (stopped === undefined) return []
   const input: Input =
     stopped.status === 'paused' ? { kind: 'resume', member: stopped.name } : createPowerInput(stopped)
-  return [link('bring-back', t('why.bringBack', stopped), stopped.name, () => session.act(input))]
+  const label = t(stopped.unstarted ? 'stage.startMember' : 'why.bringBack', stopped)
+  return [link('bring-back', label, stopped.name, () => session.act(input))]
 }
 
 /** Offers the next steps for the disk fault that the caption is about. */
