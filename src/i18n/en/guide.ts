@@ -57,7 +57,6 @@ export const guide = {
   leave: 'Explore from here',
   leaveStory: 'Close the story',
   showsIt: 'shows what happens',
-  watch: 'Watch…',
   isRight: 'Correct:',
   isWrong: 'Incorrect:',
   answerIs: 'The answer:',

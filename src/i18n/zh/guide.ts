@@ -54,7 +54,6 @@ export const guide: Catalog<'guide'> = {
   leave: '从这里自由探索',
   leaveStory: '关闭故事',
   showsIt: '看看会怎样',
-  watch: '接着看……',
   isRight: '答对了：',
   isWrong: '不对：',
   answerIs: '答案：',

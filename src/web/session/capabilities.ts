@@ -130,7 +130,8 @@ function listControls(
   const isTakenOver = embed !== null && story.context.takenOverAt !== null
   const figurePlayground = embed?.playground ?? (isTakenOver ? 'cluster' : null)
   // Breaking into a lecture gives the playground.
-  const isOnPlayground = route.page === 'playground' || (present && story.phase === 'takenOver')
+  const isOnPlayground =
+    route.page === 'playground' || (present && embed === null && story.phase === 'takenOver')
   const isNarrating = isStoryNarrating(story)
   const hasMenu = hasLayer(getDetailLevel(story, view), 'menu')
 

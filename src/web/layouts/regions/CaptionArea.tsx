@@ -13,9 +13,9 @@ import { SlashPrompt } from '../../ui/stage/controls/Slash.tsx'
 import { StoryStrip } from '../../ui/story/StoryStrip.tsx'
 
 /** Area below the stage that shows a task panel's strip, the open story's caption or the run's live narration. */
-export function CaptionArea() {
+export function CaptionArea({ hasStoryStrip = true }: { readonly hasStoryStrip?: boolean }) {
   const renderCaption = use(TaskPanelContext)?.renderCaption
-  const defaultCaption = <DefaultCaption />
+  const defaultCaption = <DefaultCaption hasStoryStrip={hasStoryStrip} />
   if (renderCaption === undefined) return defaultCaption
   const around = (strip: ReactNode): ReactNode => (
     <Notices>
@@ -26,12 +26,12 @@ export function CaptionArea() {
   return renderCaption(defaultCaption, around)
 }
 
-function DefaultCaption() {
+function DefaultCaption({ hasStoryStrip }: { readonly hasStoryStrip: boolean }) {
   const storyKind = useStorySelector(selectOpenStoryKind)
   const tourStep = useTourStep()
   // Live narration uses terms that the introductory lessons have not taught yet.
   const isSimple = useIsSimpleLayout()
-  const { captionAuthor, isProjected } = useCapabilities()
+  const { captionAuthor } = useCapabilities()
   const strip = captionAuthor === 'demo' ? <DemoStrip /> : tourStep && <TourGuide step={tourStep} />
   const liveNarration = (
     <>
@@ -48,7 +48,7 @@ function DefaultCaption() {
       </StoryStrip>
     )
   // A story that the reader has taken over keeps its strip, which leads back to it. A projector has its own way back.
-  if (storyKind === 'story' && !isProjected)
+  if (storyKind === 'story' && hasStoryStrip)
     return <StoryStrip notice={<Notices />}>{liveNarration}</StoryStrip>
   return <Notices>{liveNarration}</Notices>
 }

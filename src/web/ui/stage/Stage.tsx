@@ -312,10 +312,18 @@ function useStageOptions(
   const electionMicros = useApp(({ run: { recording }, moment }) =>
     recording === null || moment === null ? 1_000_000 : getElectionMicros(recording, moment.pos),
   )
+  const {
+    hidesHints,
+    hasPowerButtons: offersPower,
+    hasActivityList,
+    hasDetails,
+    isProjected,
+  } = useCapabilities()
+  // A projected playground has no line to spare, and its timeline says that a rule is off.
+  const hasRuleNote = !isHalf && !(isProjected && hasDetails)
   const disabledRules = useApp(({ run: { recording } }) =>
-    recording === null || isHalf ? [] : getDisabledSafetyRules(recording.config),
+    recording !== null && hasRuleNote ? getDisabledSafetyRules(recording.config) : [],
   )
-  const { hidesHints, hasPowerButtons: offersPower, hasActivityList, hasDetails } = useCapabilities()
   // A lecture that was broken into has the playground's controls, and its picture.
   const isInStory = useStorySelector(({ context }) => getStoryMode(context) === 'story') && !hasDetails
   const reservesRequests = useStorySelector(

@@ -1,7 +1,7 @@
 /** Presentation mode, with the keys of a presentation remote. `../../e2e/presentation.spec.ts` checks its layout. */
 import { expect, test } from 'vitest'
 
-import { openPage, type Page } from '../../../../../tests/support/page/open-page.ts'
+import { openPage, PHONE, type Page } from '../../../../../tests/support/page/open-page.ts'
 import { FRAME_MS } from '../../../../../tests/support/page/page-window.ts'
 import {
   expectCaptionsInTime,
@@ -192,6 +192,36 @@ test('a click on a lecture’s stage breaks in, does not advance it, and leads b
   await clickButton(page, 'Next')
   await page.runUntil(() => readStoryState(page) === 'here')
   expectStep(page, 'up-to-date-log', 4)
+})
+
+test('after breaking in, H keeps the way back, and Escape closes Details before it exits', async () => {
+  const page = await openPage('#scene=up-to-date-log&step=3&present=1')
+  await page.user.keyboard('xh/')
+  expect(page.getByRole('button', { name: 'Back to the story' })).toBeVisible()
+  expect(page.getByRole('textbox', { name: 'Command line' })).toBeVisible()
+  await page.user.click(page.getByRole('tab', { name: 'Cluster' }))
+  await page.user.keyboard('{Escape}')
+  expectPlayground(page)
+})
+
+test('Page Down steps through a cluster that has replaced the story', async () => {
+  const page = await openPage('#scene=up-to-date-log&step=3&present=1')
+  await page.user.keyboard('x')
+  await clickButton(page, 'Heartbeats')
+  await page.user.keyboard('nk{PageDown}')
+  expectPlayground(page)
+})
+
+test('the click that closes a glossary card does not break in', async () => {
+  const page = await openPage('#scene=up-to-date-log&step=5&present=1', { reducedMotion: true })
+  await clickButton(page, 'vote')
+  await page.user.click(page.getByTestId('stage'))
+  expectStep(page, 'up-to-date-log', 5)
+})
+
+test('a phone shows a presented story as usual', async () => {
+  const page = await openPage('#scene=up-to-date-log&step=2&present=1', PHONE)
+  expectStep(page, 'up-to-date-log', 2)
 })
 
 test('a power button breaks into a lecture, and Page Down returns to it', async () => {

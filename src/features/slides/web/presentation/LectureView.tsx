@@ -1,5 +1,5 @@
 import { ChevronLeft, ChevronRight, X } from 'lucide-react'
-import { useMemo, type MouseEvent, type ReactNode } from 'react'
+import { useMemo, useRef, type MouseEvent, type ReactNode } from 'react'
 
 import { proseToTextParts } from '../../../../i18n/prose-parts.ts'
 import { partsToPlainText } from '../../../../i18n/text-part.ts'
@@ -7,9 +7,15 @@ import { getPlaylistLinks, type Guide } from '../../../../story/guide/guide.ts'
 import { storyRefToPageName } from '../../../../story/story-ref.ts'
 import { Notices } from '../../../../web/layouts/regions/Notices.tsx'
 import { StageBody } from '../../../../web/layouts/regions/StageBody.tsx'
-import { useApp, useSession, useStorySelector } from '../../../../web/session/session-context.tsx'
+import {
+  useApp,
+  useCapabilities,
+  useSession,
+  useStorySelector,
+} from '../../../../web/session/session-context.tsx'
 import { getStoryCaptionAt, positionAfter } from '../../../../web/session/story/story-position.ts'
 import type { StoryState } from '../../../../web/session/story/story-state.ts'
+import { isOverlayOpen } from '../../../../web/ui/kit/overlay.ts'
 import { useT } from '../../../../web/ui/kit/use-t.ts'
 import { useShortcuts } from '../../../../web/ui/shared/use-shortcuts.ts'
 import { LessonSummary } from '../../../../web/ui/story/LessonSummary.tsx'
@@ -80,9 +86,14 @@ export function LectureView({
     else if (playlist?.position === 0 && isAtStoryStart(now.context)) playlist.goTo(OUTLINE_POSITION)
     else goToPreviousStep(session, now, guide)
   }
-  const breakIn = (): void => session.sendToStory({ type: 'TAKE_OVER', at: session.playhead() })
+  const { canAct, canNavigate } = useCapabilities()
+  const breakIn = (): void => {
+    if (canAct && canNavigate) session.sendToStory({ type: 'TAKE_OVER', at: session.playhead() })
+  }
+  const isClosingOverlay = useRef(false)
   // By now the stage has handled the click, so its selection or its action carries over.
   const handleStageClick = ({ target }: MouseEvent): void => {
+    if (isClosingOverlay.current) return
     if (target instanceof Element && target.closest('[data-stage]') !== null) breakIn()
   }
   useShortcuts(PRESENTATION_KEYMAP, () =>
@@ -109,7 +120,11 @@ export function LectureView({
         <div className={styles.story} inert={slide !== null}>
           <div className={styles.content}>
             <main className={styles.stage} aria-label={t('room')}>
-              <Scaled by={STAGE_SCALE[isTall ? 'tall' : 'usual']} onClick={handleStageClick}>
+              <Scaled
+                by={STAGE_SCALE[isTall ? 'tall' : 'usual']}
+                onPointerDownCapture={() => void (isClosingOverlay.current = isOverlayOpen())}
+                onClick={handleStageClick}
+              >
                 <StageBody />
               </Scaled>
             </main>

@@ -45,7 +45,8 @@ export function PresentationScreen() {
   const { context } = useStorySelector((now) => now)
   const playlist = usePlaylist(context, guide)
   const hasSlide = playlist?.slide != null
-  const isLecture = useCapabilities().captionAuthor === 'story' || hasSlide
+  const { captionAuthor, hasDetails } = useCapabilities()
+  const isLecture = captionAuthor === 'story' || hasSlide
   const [dialog, setDialog] = useState<'help' | 'stories' | null>(null)
   const [blank, setBlank] = useState<'blank' | 'end' | 'qr' | null>(null)
   const [hasCaption, setHasCaption] = useState(true)
@@ -58,6 +59,7 @@ export function PresentationScreen() {
     if (checkShareable(session)) setBlank('qr')
   }
   const isEscapeTaken = useIsEscapeTaken(isLecture)
+  const hasPanel = useApp(({ view }) => view.isDetailsOpen) && hasDetails
   const resume = useResume(isLecture)
   useKeyboardShortcuts(() => setDialog('help'))
   useShortcuts(PRESENTATION_KEYMAP, () => ({
@@ -67,21 +69,21 @@ export function PresentationScreen() {
     unblank: blank !== null && (() => setBlank(null)),
     showQrCode,
     toggleLogs: !hasSlide && toggleLogs,
-    cancel: !isEscapeTaken && leave,
+    cancel: !isEscapeTaken && (hasPanel ? () => session.setView({ isDetailsOpen: false }) : leave),
     leave,
   }))
   useLayoutEffect(() => {
     // Escape exits fullscreen without firing a key event, so listen for the exit itself.
     const onFullscreenChange = (): void => {
       if (document.fullscreenElement !== null || document.querySelector('dialog[open]') !== null) return
-      if (!isEscapeTaken && !isOverlayOpen()) return setPresentationMode(session, false)
+      if (!isEscapeTaken && !hasPanel && !isOverlayOpen()) return setPresentationMode(session, false)
       document.body.dispatchEvent(
         new KeyboardEvent('keydown', { key: 'Escape', bubbles: true, cancelable: true }),
       )
     }
     document.addEventListener('fullscreenchange', onFullscreenChange)
     return () => document.removeEventListener('fullscreenchange', onFullscreenChange)
-  }, [session, isEscapeTaken])
+  }, [session, isEscapeTaken, hasPanel])
   const { scale, width } = usePageScale(DESIGN_SIZES[isLecture ? 'lecture' : 'playground'])
   const shared = { hasCaption, isBlank: blank !== null, onQrCode: showQrCode, onLeave: leave }
   return (

@@ -7,7 +7,12 @@ import { ActionBar } from '../../../../web/layouts/deferred.ts'
 import { PanelPortalHost, SidePanelBody } from '../../../../web/layouts/regions/SidePanelBody.tsx'
 import { StageBody } from '../../../../web/layouts/regions/StageBody.tsx'
 import { WhyDock } from '../../../../web/layouts/regions/WhyDock.tsx'
-import { useApp, useCapabilities, useSession } from '../../../../web/session/session-context.tsx'
+import {
+  useApp,
+  useCapabilities,
+  useSession,
+  useStorySelector,
+} from '../../../../web/session/session-context.tsx'
 import controls from '../../../../web/ui/kit/controls.module.css'
 import { ErrorBoundary } from '../../../../web/ui/kit/ErrorBoundary.tsx'
 import { useT } from '../../../../web/ui/kit/use-t.ts'
@@ -47,13 +52,15 @@ export function ProjectedPlayground({
   const hasPanel = useApp(({ view }) => view.isDetailsOpen) && hasDetails
   const hasColumn = hasDetails && !isFolded && !hasPanel
   const isWhyBeside = useWhyCard().target !== null && !hasPanel
+  // After a demo or a new cluster, the run is the presenter's own, and a key must not replace it.
+  const isInStory = useStorySelector(({ phase }) => phase === 'takenOver')
   const stepper = useRunStepper()
   useShortcuts(PRESENTATION_KEYMAP, () => ({
     // A demo has the keys of a story.
     step:
       !isBlank &&
       captionAuthor !== 'demo' &&
-      ((key) => (key === 'PageUp' ? stepper.back() : (onResume ?? stepper.next)())),
+      ((key) => (key === 'PageUp' ? stepper.back() : ((isInStory && onResume) || stepper.next)())),
   }))
   const toggleColumn = (): void => {
     setFolded(hasColumn)
@@ -76,11 +83,11 @@ export function ProjectedPlayground({
         <div
           className={styles.bottom}
           data-grows={captionAuthor === 'exercise' || undefined}
-          hidden={!hasCaption}
+          data-silent={!hasCaption || undefined}
         >
           <section id="caption" className={styles.caption} aria-label={t('shell.narration')}>
             <ErrorBoundary>
-              <CaptionArea />
+              <CaptionArea hasStoryStrip={false} />
             </ErrorBoundary>
           </section>
           <div className={styles.corner}>
@@ -97,7 +104,7 @@ export function ProjectedPlayground({
               <button
                 type="button"
                 className={controls.button}
-                aria-keyshortcuts="PageDown"
+                aria-keyshortcuts={isInStory ? 'PageDown' : undefined}
                 onClick={onResume}
               >
                 {own('resume')}
