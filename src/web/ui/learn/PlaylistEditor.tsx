@@ -3,6 +3,8 @@ import { useState } from 'react'
 import { create } from 'zustand'
 
 import { formatHashParams } from '../../../base/hash-params.ts'
+import { migratePageName } from '../../../migrations/page-names.ts'
+import { readBrowserStorage, writeBrowserStorage } from '../../session/store/browser-storage.ts'
 import { useT } from '../kit/use-t.ts'
 import { useSession } from '../../session/session-context.tsx'
 import {
@@ -20,9 +22,15 @@ import { OwnStoryField } from './OwnStoryField.tsx'
 import styles from './PlaylistEditor.module.css'
 import { CommandButtons } from '../shared/commands.tsx'
 
-/** The playlist outlives the dialog, so that it is still there after a rehearsal. */
-const useDraft = create<{ readonly names: readonly string[] }>(() => ({ names: [] }))
-const setNames = (names: readonly string[]): void => useDraft.setState({ names })
+/** The playlist outlives the dialog and a reload, so that it is still there after a rehearsal. */
+const useDraft = create<{ readonly names: readonly string[] }>(() => ({
+  names: [...new Set(readBrowserStorage('playlist')?.split(',').map(migratePageName))],
+}))
+
+function setNames(names: readonly string[]): void {
+  useDraft.setState({ names })
+  writeBrowserStorage('playlist', names.join() || null)
+}
 
 /**
  * A dialog in which a teacher picks and orders stories for a custom playlist. The playlist is stored entirely in its
