@@ -155,11 +155,17 @@ export class PageActions {
     return ok({})
   }
 
-  /** Applies planned inputs with the planned gaps between them. Gives up at one that stays invalid. */
+  /**
+   * Applies planned inputs with the planned gaps between them. The gaps are in simulated time, which falls behind on a busy
+   * machine. Gives up at an input that stays invalid.
+   */
   private async applyInTime(inputs: readonly RecordedInput[], plannedAt: number): Promise<void> {
+    const { sim } = this.cluster
     let previous = plannedAt
     for (const { pos, input } of inputs) {
-      if (pos.at > previous) await sleep((pos.at - previous) / 1000, null, { ref: false })
+      const due = sim.pos.at + pos.at - previous
+      while (!this.stopped.aborted && sim.pos.at < due)
+        await sleep(Math.ceil((due - sim.pos.at) / 1000), null, { ref: false })
       previous = pos.at
       for (let tries = 0; !this.stopped.aborted && this.cluster.apply(input) !== null; tries++) {
         if (tries === RETRY.times) return
