@@ -150,14 +150,14 @@ test('the visual checks detect a covered entry, an unlisted one and an off-scree
 }) => {
   const page = await openVisualTestPage(browser)
   // A new window can inherit its size from an earlier test.
-  await page.setViewportSize({ width: 780, height: 493 })
+  await page.setViewportSize({ width: 780, height: 720 })
   await page.goto(`${site}#v=1&seed=7&t=3s&play=0&panel=console&view=logs`)
   await page.locator('[data-row=n1][data-index="13"]').waitFor()
   await waitForQuiet(page)
   expect(await findVisualProblems(page, false)).toEqual([])
   await page.evaluate(() => {
     document.querySelector('[data-row=n1][data-index="13"]')!.remove()
-    document.querySelector<HTMLElement>('main [role=tablist]')!.style.translate = '0 170px'
+    document.querySelector<HTMLElement>('main [role=tablist]')!.style.translate = '0 110px'
   })
   await page.addStyleTag({
     content: '[data-radix-popper-content-wrapper] { transform: translateX(-40px) !important }',
