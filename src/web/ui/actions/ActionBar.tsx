@@ -122,12 +122,12 @@ function MoreActions({ history }: { readonly history: readonly BarAction[] }) {
   return (
     <>
       <Menu side="top" trigger={trigger}>
-        <AskForVotesItem />
         <MenuItem onSelect={writeTen}>{t('actions.writeTen')}</MenuItem>
         <MenuItem onSelect={openForm}>{t('actions.customRequest')}</MenuItem>
         <MenuItem onSelect={() => playAction(session, () => session.addMember({ learner: true }))}>
           {t('actions.addLearner')}
         </MenuItem>
+        <AskForVotesItem />
         {/* An exercise or an editor owns its run's traffic. */}
         {isPlayground && (
           <MenuCheckboxItem
