@@ -106,37 +106,41 @@ for (const [width, height, embed] of [
   [844, 390, ''],
   [688, 520, '&embed=stage,narration&controls=full'],
 ] as const)
-  test(`at ${width}x${height}, no card, form or explanation covers its member`, async ({ page, site }) => {
-    await page.setViewportSize({ width, height })
-    const getUrl = (view: string) => `${site}#v=1&t=6s&play=0&motion=reduced&view=${view}${embed}`
-    for (const view of ['wal', 'sequence', 'logs', 'cluster']) {
-      await page.goto(getUrl(view))
-      await waitForQuiet(page)
-      for (const name of view === 'wal' ? ['n3'] : ['n1', 'n3', 'n5']) {
-        const member =
-          view === 'sequence'
-            ? page.getByRole('button', { name, exact: true })
-            : locateMemberButton(page, name)
-        await member.press('Space')
-        // An opened member fills the part of the stage that is scrolled into view.
-        await expectClear(
-          locateMemberCard(page, name),
-          view === 'wal' ? page.getByTestId('stage').locator('..') : member,
-        )
-        await locateMemberCard(page, name).getByRole('button', { name: 'Close' }).click()
+  test.describe(() => {
+    // With a mouse, so low a window scrolls.
+    test.use({ hasTouch: height < 400 })
+    test(`at ${width}x${height}, no card, form or explanation covers its member`, async ({ page, site }) => {
+      await page.setViewportSize({ width, height })
+      const getUrl = (view: string) => `${site}#v=1&t=6s&play=0&motion=reduced&view=${view}${embed}`
+      for (const view of ['wal', 'sequence', 'logs', 'cluster']) {
+        await page.goto(getUrl(view))
+        await waitForQuiet(page)
+        for (const name of view === 'wal' ? ['n3'] : ['n1', 'n3', 'n5']) {
+          const member =
+            view === 'sequence'
+              ? page.getByRole('button', { name, exact: true })
+              : locateMemberButton(page, name)
+          await member.press('Space')
+          // An opened member fills the part of the stage that is scrolled into view.
+          await expectClear(
+            locateMemberCard(page, name),
+            view === 'wal' ? page.getByTestId('stage').locator('..') : member,
+          )
+          await locateMemberCard(page, name).getByRole('button', { name: 'Close' }).click()
+        }
       }
-    }
-    const members = locateMemberButtons(page)
-    await page.keyboard.press('m')
-    await expectClear(page.getByRole('region', { name: / from n\d to n\d/ }), members)
-    await page.keyboard.press('Escape')
-    await chooseFromMenu(page, 'More actions', 'Custom request…')
-    await expectClear(page.getByRole('form'), members)
-    // The form would outlast a change of the hash.
-    await page.goto('about:blank')
-    await page.goto(getUrl('cluster&select=member:n3:state'))
-    await page.getByRole('region', { name: 'State of n3' }).getByText('Why?').first().click()
-    await expectClear(page.getByRole('article'), members)
-    // The stage is still high enough to keep the top member clear of the tabs.
-    await locateMemberButton(page, 'n1').click({ trial: true })
+      const members = locateMemberButtons(page)
+      await page.keyboard.press('m')
+      await expectClear(page.getByRole('region', { name: / from n\d to n\d/ }), members)
+      await page.keyboard.press('Escape')
+      await chooseFromMenu(page, 'More actions', 'Custom request…')
+      await expectClear(page.getByRole('form'), members)
+      // The form would outlast a change of the hash.
+      await page.goto('about:blank')
+      await page.goto(getUrl('cluster&select=member:n3:state'))
+      await page.getByRole('region', { name: 'State of n3' }).getByText('Why?').first().click()
+      await expectClear(page.getByRole('article'), members)
+      // The stage is still high enough to keep the top member clear of the tabs.
+      await locateMemberButton(page, 'n1').click({ trial: true })
+    })
   })
