@@ -150,7 +150,7 @@ function MoreActions({ history }: { readonly history: readonly BarAction[] }) {
   )
 }
 
-/** Leads to a rejected vote from any view. It is the top item, so no other moves when it comes or goes. */
+/** Leads to a rejected vote from any view. It crashes members, so it is not the first item, which gets the focus. */
 function AskForVotesItem() {
   const t = useShortNames(useT('stage'))
   const session = useSession()
