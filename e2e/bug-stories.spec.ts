@@ -15,7 +15,7 @@ test('Learn lists the bugs, and a story plays one side by side with its fix', as
   await page.getByRole('button', { name: 'Next', exact: true }).click()
   await expect(page.locator('[data-caption]').first()).toContainText('they still disagree')
   await page.getByRole('button', { name: 'Next', exact: true }).click()
-  const affected = page.getByRole('region', { name: 'etcd 3.6.17' })
+  const affected = page.getByRole('region', { name: 'etcd 3.6.18' })
   const fixed = page.getByRole('region', { name: 'etcd 3.7.0' })
   await expect(affected.getByText('rome on n1 · lima on n2, n3')).toBeVisible()
   await expect(affected.getByRole('img', { name: 'Invariant violated' })).toBeVisible()

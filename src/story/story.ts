@@ -172,9 +172,9 @@ export function allStoryCaptions({ steps }: PlayedStory): readonly PlayedStoryCa
  * `npx vitest run tests/conformance/scenes` verifies this.
  */
 export const VERIFIED_RELEASES_BY_STORY: Readonly<Record<string, readonly string[]>> = {
-  learner: ['3.7.4'],
-  'lease-failover': ['3.7.4'],
-  'replace-member': ['3.7.4'],
-  'single-server': ['3.7.4'],
-  'stale-data-dir': ['3.7.4'],
+  learner: ['3.7.5'],
+  'lease-failover': ['3.7.5'],
+  'replace-member': ['3.7.5'],
+  'single-server': ['3.7.5'],
+  'stale-data-dir': ['3.7.5'],
 }

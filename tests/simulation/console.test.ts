@@ -264,7 +264,7 @@ test('a line with several requests is one action, and another action in the midd
   })
   const [line] = (await page.console(posAtEndOfInstant(at + 6_000_000))).lines
   expect(line?.exit).toBe(0)
-  expect(line?.pieces[0]?.text.match(/3\.7\.4/g)).toHaveLength(3)
+  expect(line?.pieces[0]?.text.match(/3\.7\.5/g)).toHaveLength(3)
   await page.send({ kind: 'undo', at: page.reset.pos, input: null })
   await page.send({ kind: 'undo', at: page.reset.pos, input: null })
   await page.send({ kind: 'undo', at: page.reset.pos, input: null })
@@ -297,7 +297,7 @@ test('lab-script commands work without a prefix, waits take time, and blank line
     'version → queues',
   ])
   const shown = await page.shown(seconds(8))
-  expect(shown.at(-1)).toBe('version → etcdctl version: 3.7.4\nAPI version: 3.7\n0')
+  expect(shown.at(-1)).toBe('version → etcdctl version: 3.7.5\nAPI version: 3.7\n0')
 })
 
 test('a page script’s line does not wait for the console, and returns its own output', async () => {

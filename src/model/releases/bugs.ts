@@ -35,7 +35,7 @@ export const ETCD_BUGS = {
   /** Replaying the WAL ignores a truncation at or before the snapshot, so the truncated entries after it return. */
   'resurrects-truncated-entries': {
     issue: 22442,
-    releases: '3.4.0-3.4.45 3.5.0-3.5.37 3.6.0-3.6.17 3.7.0-3.7.4',
+    releases: '3.4.0-3.4.45 3.5.0-3.5.37 3.6.0-3.6.18 3.7.0-3.7.5',
     violates: 'leader-completeness',
     story: 'bug-truncated-entries-return',
   },
@@ -45,7 +45,7 @@ export const ETCD_BUGS = {
    */
   'txn-drops-reads': {
     issue: 18667,
-    releases: '3.4.0-3.4.45 3.5.0-3.5.37 3.6.0-3.6.17',
+    releases: '3.4.0-3.4.45 3.5.0-3.5.37 3.6.0-3.6.18',
     violates: 'state-machine-safety',
     story: 'bug-members-differ',
   },
@@ -132,14 +132,14 @@ export const ETCD_BUGS = {
   },
   /** `--force-new-cluster` does not detect a db that is ahead of its WAL. */
   'force-new-cluster-trusts-db': {
-    issue: null,
+    issue: 22688,
     releases: '3.4.0-3.4.45 3.5.0-3.5.35 3.6.0-3.6.16 3.7.0-3.7.3',
     violates: null,
   },
   /** A connection that has been silent for 5 s is not closed. Only TCP closes it, after minutes. */
-  'no-peer-read-timeout': { issue: null, releases: '3.5.0-3.5.36 3.6.0-3.6.17 3.7.0-3.7.4', violates: null },
+  'no-peer-read-timeout': { issue: 23081, releases: '3.5.0-3.5.36 3.6.0-3.6.17 3.7.0-3.7.4', violates: null },
   /** The server cannot read the v2 entries that 3.5 and older use to publish member names and the cluster version. */
-  'panics-on-v2-entries': { issue: null, releases: '3.7.0-3.7.3', violates: null },
+  'panics-on-v2-entries': { issue: 22804, releases: '3.7.0-3.7.3', violates: null },
   /** `endpoint status -w fields` prints the term twice, in the header and again among the fields. */
   'prints-term-twice': {
     issue: 22208,

@@ -15,7 +15,7 @@ export const LOW_SEVERITY_BUGS = {
   },
   /** A stalled leader holds a keep-alive for a ReadIndex round, even if its Raft node already follows another leader. */
   'stale-leader-waits-for-read': {
-    issue: null,
+    issue: 23101,
     releases: '3.4.31-3.4.45 3.5.13-3.5.36 3.6.0-3.6.17 3.7.0-3.7.4',
     violates: null,
   },
@@ -82,7 +82,7 @@ export const LOW_SEVERITY_BUGS = {
   /** `etcdctl txn` panics on a lease comparison. */
   'panics-at-lease': {
     issue: 21422,
-    releases: '3.4.0-3.4.45 3.5.0-3.5.37 3.6.0-3.6.15 3.7.0-3.7.4',
+    releases: '3.4.0-3.4.45 3.5.0-3.5.37 3.6.0-3.6.15 3.7.0-3.7.5',
     violates: null,
   },
   /** etcdctl panics when printing a member promotion in any format other than `simple`. */

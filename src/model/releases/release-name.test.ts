@@ -9,19 +9,19 @@ import { allReleases, getReleaseBehavior, parseRelease } from './releases.ts'
 
 it("a minor version resolves to its newest patch, except 3.4, which resolves to Debian's", () => {
   const named = ['3.6.8', '3.4', '3.5', '3.6', '3.7'].map((name) => parseRelease(name))
-  expect(named.map((one) => one.ok && one.value)).toEqual(['3.6.8', '3.4.23', '3.5.37', '3.6.17', '3.7.4'])
+  expect(named.map((one) => one.ok && one.value)).toEqual(['3.6.8', '3.4.23', '3.5.37', '3.6.18', '3.7.5'])
   for (const none of ['3.8', '3.6.99', '3.6.08', '3.6.', '3', '4.0.0', '3.6.8 '])
     expect(parseRelease(none)).toMatchObject({
       ok: false,
-      error: expect.stringContaining('3.6.0 to 3.6.17') as unknown,
+      error: expect.stringContaining('3.6.0 to 3.6.18') as unknown,
     })
 })
 
 it('a minor version resolves to the same patch in a recording and in a setting', () => {
   const recorded = parseClusterConfig({ ...defaultClusterConfig(3), release: '3.6' })
-  expect(recorded.ok && recorded.value.release).toBe('3.6.17')
+  expect(recorded.ok && recorded.value.release).toBe('3.6.18')
   const typed = applyClusterSetting(defaultClusterConfig(3), 'release', '3.6')
-  expect(typed.ok && typed.value).toMatchObject({ release: '3.6.17', snapshotCount: 10_000 })
+  expect(typed.ok && typed.value).toMatchObject({ release: '3.6.18', snapshotCount: 10_000 })
 })
 
 it('every bug lists only existing releases, and only the one without a fix affects all of them', () => {

@@ -21,8 +21,8 @@ interface Patches {
 const PATCHES: Readonly<Record<MinorVersion, Patches>> = {
   '3.4': { last: 45, defaultPatch: 23 },
   '3.5': { last: 37, defaultPatch: 37 },
-  '3.6': { last: 17, defaultPatch: 17 },
-  '3.7': { last: 4, defaultPatch: 4 },
+  '3.6': { last: 18, defaultPatch: 18 },
+  '3.7': { last: 5, defaultPatch: 5 },
 }
 
 /** The default release of every run. */
