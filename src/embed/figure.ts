@@ -220,11 +220,13 @@ export class Figure implements ScheduledFigure {
       await Promise.all([frame.call('ready'), this.#sendStyle(frame, this.#readStyle())])
     } catch (thrown) {
       const error = thrown as Error
-      if (this.#src === null) return this.#fail(error, this.#describeMissingStory(), this.#buildUrl(false))
-      // Any other error, such as a worker's that has stopped, is not the file's fault.
+      // Any other error, such as a worker's that has stopped, is not the story's fault.
       this.#isStoryBroken = /^line \d/.test(error.message)
-      if (!this.#isStoryBroken) return this.#fail(error, this.#texts.failed, this.#buildUrl(false))
-      return this.#fail(error, this.#texts.fileBroken({ file: this.#src, problem: error.message }))
+      const file = this.#src ?? this.#texts.thisStory
+      if (this.#isStoryBroken)
+        return this.#fail(error, this.#texts.fileBroken({ file, problem: error.message }))
+      const sentence = this.#src === null ? this.#describeMissingStory() : this.#texts.failed
+      return this.#fail(error, sentence, this.#buildUrl(false))
     }
     this.phase = 'live'
     frame.iframe.inert = false

@@ -1,13 +1,18 @@
 /**
  * Upgrades the `lab` blocks of a story. Version 1 had more words for staging, and no plain story had a question. A story
  * that names no version is version 1 if it has a line that only version 1 accepted. Until version 2, a command's text needed
- * fewer quotes.
+ * fewer quotes. Version 4 has the words of version 3, and does not play with a mistake.
  */
 import { escapeRejectedCharacters, escapeWideSpaces } from './lab-line.ts'
 import { migrateStagingLine, restoreCloseUpParts, type LineWords } from './story-staging.ts'
 
 /** The version of the story format that this release reads without a migration. */
-export const STORY_VERSION = 3
+export const STORY_VERSION = 4
+
+/** Returns whether a story still plays if it has a mistake. Before version 4, only its author's tools looked for one. */
+export function playsWithMistakes(version: number | null): boolean {
+  return version === null || version < 4
+}
 
 /** A line of a `lab` block, without its indentation, and its one-based number in the page. */
 interface ScriptLine {
@@ -39,6 +44,14 @@ export function migrateStoryScript(script: StoryScript): readonly (readonly Scri
   if (script.version !== null && script.version > 2) return blocks
   const spacedWords = new Set(blocks.flat().flatMap(({ text }) => listSpacedKeyAndValue(text)))
   return blocks.map((lines) => lines.map((one) => ({ ...one, text: escapeCommand(one.text, spacedWords) })))
+}
+
+/** Returns the version that a story names, or else the latest one in which its lines keep their meaning. */
+export function inferStoryVersion(script: StoryScript): number {
+  if (script.version !== null) return script.version
+  if (isVersion1(script)) return 1
+  const lines = script.blocks.flatMap((block) => block.lines)
+  return lines.some(({ text }) => listSpacedKeyAndValue(text).length > 0) ? 2 : STORY_VERSION
 }
 
 /**

@@ -1,3 +1,5 @@
+import { STORY_VERSION } from '../migrations/story.ts'
+
 const MAX_TITLE_LENGTH = 60
 
 /** A step of a generated story: its `lab` lines, then its caption and subcaption as plain text or spans. */
@@ -14,7 +16,7 @@ export interface GeneratedSpan {
   readonly isCode: boolean
 }
 
-/** Generates a story page from its steps. `head` holds the lines of its front matter. */
+/** Generates a story page from its steps. `head` holds the lines of its front matter, except for the version. */
 export function formatStoryMarkdown(
   title: string,
   steps: readonly GeneratedStep[],
@@ -33,7 +35,13 @@ export function formatStoryMarkdown(
 
 /** Formats the title of a page, after the lines of its front matter. */
 function formatStoryHeading(title: string, head: readonly string[]): string {
-  return `${head.length > 0 ? `---\n${head.join('\n')}\n---\n` : ''}# ${escapeMarkdown(title.slice(0, MAX_TITLE_LENGTH).trim())}`
+  return [
+    '---',
+    ...head,
+    `version: ${STORY_VERSION}`,
+    '---',
+    `# ${escapeMarkdown(title.slice(0, MAX_TITLE_LENGTH).trim())}`,
+  ].join('\n')
 }
 
 /** Joins Markdown blocks into a page, skipping empty ones. */

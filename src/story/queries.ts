@@ -38,6 +38,8 @@ export interface PlayStoryQuery {
   readonly untrusted?: boolean
   /** The URL against which such a page's links resolve. Without it, they are plain text. */
   readonly linkBase?: string | undefined
+  /** Whether to look for its author's mistakes, as `playUserStory` does. */
+  readonly findsMistakes?: boolean
   /** Whether to reject a page that plays, but in which a command fails unexpectedly. */
   readonly checksCommands?: boolean
   /** Whether to record an exercise's `solution`. */

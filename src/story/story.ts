@@ -20,6 +20,10 @@ export interface PlayedStory {
   readonly title: string
   readonly lang: Lang
   readonly next: readonly string[]
+  /** The version of the story format in which it was played, also if its text names none. */
+  readonly version: number
+  /** Set if the story plays despite this mistake, as one from before version 4 does. */
+  readonly mistake?: StoryErrorInfo
   /** The seed with which the story was played. */
   readonly seed: number
   /** Set if that is not the first seed tried: the first one, and why it did not fit. */

@@ -221,7 +221,8 @@ test('a snippet is one line without template code, and a browser reads its attri
 test('no line of a copied story leaves its code block', async () => {
   await fc.assert(
     fc.property(hostileText, (line) => {
-      const blocks = lexer(formatStoryMarkdown('Title', [{ lines: [`echo ${line}`], texts: ['Caption'] }]))
+      const story = formatStoryMarkdown('Title', [{ lines: [`echo ${line}`], texts: ['Caption'] }])
+      const blocks = lexer(story.slice(story.indexOf('# Title')))
       const types = blocks.map(({ type }) => type).filter((type) => type !== 'space')
       expect(types).toEqual(['heading', 'code', 'paragraph'])
     }),

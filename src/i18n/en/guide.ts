@@ -70,6 +70,7 @@ export const guide = {
   quorumOf: (p: { n: number }) => `quorum ${p.n}`,
   counted: (p: { what: string; names: string; n: number; of: number; quorum: number }) =>
     `${p.what}: ${p.n} of ${p.of}${p.names === '' ? '' : ` (${p.names})`}. Quorum: ${p.quorum}.`,
+  storyMistake: (mistake: string) => `Only shown on localhost: this story has a mistake at ${mistake}`,
   script: 'How was this set up?',
   scriptHint:
     'A story is a Markdown page whose lab blocks drive the cluster. Copy it, edit it, and paste it into this page to play it.',

@@ -31,6 +31,8 @@ export const element = {
     `${file} is a web page, not a story: check its path, and that your site copies it unchanged.`,
   fileTooLong: ({ file }: StoryFileFacts) => `${file} is too long for a story.`,
   fileNotUtf8: ({ file }: StoryFileFacts) => `${file} is not UTF-8 text: save it as UTF-8.`,
+  /** Stands for `file` if the story is in the figure's `href`. */
+  thisStory: 'This figure’s story',
   fileBroken: ({ file, problem }: StoryFileFacts & { problem: string }) => `${file}, ${problem}`,
   open: 'Open it in a new tab',
 }

@@ -66,6 +66,7 @@ export const guide: Catalog<'guide'> = {
   quorumOf: (p) => `法定人数 ${p.n}`,
   counted: (p) =>
     `${p.what}：${p.of} 个中有 ${p.n} 个${p.names === '' ? '' : `（${p.names}）`}，法定人数 ${p.quorum}`,
+  storyMistake: (mistake) => `这个故事有误（仅在 localhost 上显示）：${mistake}`,
   script: '查看故事脚本',
   scriptHint:
     '每个故事都是一页 Markdown，其中的 lab 代码块就是集群。复制下来，改一改，再粘贴到这个页面上，它就会播放。',

@@ -26,6 +26,7 @@ export const element: Catalog<'element'> = {
   fileIsHtml: ({ file }) => `${file} 是网页，不是故事：请检查路径，并确认站点原样复制了这个文件。`,
   fileTooLong: ({ file }) => `${file} 超出了故事的长度上限。`,
   fileNotUtf8: ({ file }) => `${file} 不是 UTF-8 文本：请用 UTF-8 编码重新保存。`,
+  thisStory: '这张图的故事',
   fileBroken: ({ file, problem }) => `${file} 有误：${problem}`,
   open: '在新标签页中打开',
 }

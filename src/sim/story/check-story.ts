@@ -1,5 +1,7 @@
 import type { Lang } from '../../base/lang.ts'
-import { formatStoryError, NO_CAPTION_ERROR, type StoryErrorInfo } from '../../story/page/page.ts'
+import { err, ok, type Result } from '../../base/result.ts'
+import { playsWithMistakes } from '../../migrations/story.ts'
+import { formatStoryError, type StoryErrorInfo } from '../../story/page/page.ts'
 import {
   allStoryCaptions,
   type AuthorNotes,
@@ -7,8 +9,9 @@ import {
   type PlayedStory,
   type PlayedStoryCaption,
 } from '../../story/story.ts'
-import { parseFrontMatter } from '../../story/page/parse-page.ts'
 import { parseStory, playParsedStory, type PlayStoryOptions } from './play-story.ts'
+
+const ALL_CHECKS = { verify: true, checksText: true }
 
 /** The result of verifying a story against its simulated runs. */
 export interface StoryCheckResult {
@@ -49,10 +52,8 @@ export function checkStory(text: string, options: PlayStoryOptions): StoryCheckR
     ),
     nearMiss: playthroughs.some(({ role }) => role === 'near-miss'),
   }
-  const played = playParsedStory(opened.value, { verify: true, checksText: true, ...options })
+  const played = playParsedStory(opened.value, { ...ALL_CHECKS, ...options })
   if (!played.ok) return { title, lang, ...played.error, seedsSkipped: 0, notes: null, has }
-  const fault = findMissingStep(text, played.value)
-  if (fault !== null) return { title, lang, fault, captions: [], seedsSkipped: 0, notes: null, has }
   const listCaptions = (story: PlayedStory) => allStoryCaptions(story).toSorted((a, b) => a.line - b.line)
   const captions =
     played.value.slider?.options.flatMap(({ label, story }) =>
@@ -69,14 +70,20 @@ export function checkStory(text: string, options: PlayStoryOptions): StoryCheckR
   }
 }
 
-/** Returns the error for a story that has no step to draw as its still, or else null. */
-function findMissingStep(text: string, { steps, runs }: PlayedStory): StoryErrorInfo | null {
-  // A page without a script, such as a playlist, is only text.
-  if (steps.length === 0) return runs.some(({ lines }) => lines.length > 0) ? NO_CAPTION_ERROR : null
-  const still = Number(parseFrontMatter(text).head.still?.[0] ?? 1)
-  return steps[still - 1] === undefined
-    ? { line: 1, text: `"still" takes a step from 1 to ${steps.length}` }
-    : null
+/**
+ * Plays a user's story for its reader, with the checks of `checkStory`. A mistake is an error, unless the story is from
+ * before version 4: then it plays as it always did, and has its `mistake`.
+ */
+export function playUserStory(text: string, options: PlayStoryOptions): Result<PlayedStory, StoryErrorInfo> {
+  const opened = parseStory(text, options.untrusted, options.resolveLink)
+  if (!opened.ok) return opened
+  const checked = playParsedStory(opened.value, { ...options, ...ALL_CHECKS })
+  if (checked.ok) return checked
+  const mistake = checked.error.fault
+  const played = playsWithMistakes(opened.value.page.version)
+    ? playParsedStory(opened.value, options)
+    : checked
+  return played.ok ? ok({ ...played.value, mistake }) : err(mistake)
 }
 
 /** Formats a story's warnings and its choice of seed for a terminal, one line each. */

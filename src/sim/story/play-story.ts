@@ -11,12 +11,17 @@ import {
 } from '../../story/page/outline.ts'
 import { restrictLinks, type LinkResolver } from '../../story/page/restrict-links.ts'
 import { MAX_PAGE_LENGTH } from '../../model/story-limits.ts'
-import { StoryError, type ParsedStoryPage, type StoryErrorInfo } from '../../story/page/page.ts'
+import {
+  NO_CAPTION_ERROR,
+  StoryError,
+  type ParsedStoryPage,
+  type StoryErrorInfo,
+} from '../../story/page/page.ts'
 import type { RecordedSession } from '../../story/recorded-session.ts'
 import { parseStoryPage } from '../../story/page/parse-page.ts'
-import { asEarlierVersion } from '../../story/page/upgrade-page.ts'
+import { asEarlierVersion, toStoryScript } from '../../story/page/upgrade-page.ts'
 import { findMisreadText, findUncaptionedBlock } from '../../story/page/unplayed-text.ts'
-import { STORY_VERSION } from '../../migrations/story.ts'
+import { inferStoryVersion, STORY_VERSION } from '../../migrations/story.ts'
 import {
   fillInSliderValue,
   findSlider,
@@ -164,8 +169,19 @@ function playCheckedText(parsed: ParsedStory, options: PlayStoryOptions): Result
   const misread = findMisreadText(parsed.page, parsed.outline)
   if (misread !== null) return err({ fault: misread, captions: [] })
   const played = playFittingVersion(parsed, options)
-  const fault = played.ok ? findUncaptionedBlock(parsed.page, parsed.outline) : null
+  if (!played.ok) return played
+  const fault =
+    findUncaptionedBlock(parsed.page, parsed.outline) ?? findMissingStep(parsed.page, played.value)
   return fault === null ? played : err({ fault, captions: [] })
+}
+
+/** Returns the error for a story that has no step to draw as its still, or else null. */
+function findMissingStep({ still }: ParsedStoryPage, { steps, runs }: PlayedStory): StoryErrorInfo | null {
+  // A page without a script, such as a playlist, is only text.
+  if (steps.length === 0) return runs.some(({ lines }) => lines.length > 0) ? NO_CAPTION_ERROR : null
+  return steps[(still ?? 1) - 1] === undefined
+    ? { line: 1, text: `"still" takes a step from 1 to ${steps.length}` }
+    : null
 }
 
 /**
@@ -303,6 +319,7 @@ function playOnce(
     title: page.title,
     lang: page.lang,
     next: page.next,
+    version: inferStoryVersion(toStoryScript(page)),
     seed,
     runs: runs.map(({ recording, lines }) => ({ recording, lines })),
     steps: outline.steps.map(({ caption, chapter, answers, followUps }) => ({
@@ -391,6 +408,8 @@ function verifyStory(
   for (const playthrough of playthroughs)
     if (playthrough.role === 'solution' || playthrough.role === 'near-miss')
       warnings.push(...runStoryPlaythrough(outline, playthrough, options).warnings)
+  // In a student's copy of an exercise, a line may decide only the solution that was left out.
+  if (outline.goals.length > 0 && playthroughs.every(({ role }) => role !== 'solution')) return warnings
   const deciding = new Set(
     playthroughs.flatMap(({ items }) =>
       items.flatMap((step) => (step.kind === 'line' && step.decides ? [step.line] : [])),

@@ -78,6 +78,8 @@ export interface ParsedStoryPage {
   readonly recording: string | null
   /** The `version` in its front matter, or null. */
   readonly version: number | null
+  /** The one-based step that its front matter chooses for the still, or null. It is NaN for anything but a number. */
+  readonly still: number | null
   /** The page's content, excluding the title. */
   readonly blocks: readonly StoryMarkdownBlock[]
 }

@@ -61,6 +61,7 @@ function pageOf(source: string): ParsedStoryPage {
     next: head.next ?? [],
     recording: head.recording?.[0] ?? null,
     version: head.version === undefined ? null : Number(head.version[0]),
+    still: head.still?.[0] === undefined ? null : Number(head.still[0]),
     blocks,
   }
 }

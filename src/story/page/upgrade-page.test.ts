@@ -2,6 +2,8 @@ import { expect, test } from 'vitest'
 
 import { LANGS } from '../../base/lang.ts'
 import { readGuide } from '../../node/read-guide.ts'
+import { playStoryOrThrow } from '../../../tests/support/play-story.ts'
+import { addStoryVersion } from '../add-version.ts'
 import { checkStory } from '../../sim/story/check-story.ts'
 import { parseStory } from '../../sim/story/play-story.ts'
 import { parseStoryPage } from './parse-page.ts'
@@ -81,11 +83,11 @@ test.each([
   [story('light quorum; show log; layers name ring'), 6, '"name ring" is not a set of layers'],
   [story('light quorum; show log; check n1 is down'), 6, '"n1 is down" is not true here'],
   [withVersion('2', story('show log')), 7, '"log" cannot be shown'],
-  [withVersion('two', story('show logs')), 2, 'like this: version: 3'],
+  [withVersion('two', story('show logs')), 2, 'like this: version: 4'],
   [
-    `---\nvoice: calm\nversion: 4\n---\n${story('zoom')}`,
+    `---\nvoice: calm\nversion: 5\n---\n${story('zoom')}`,
     3,
-    'has version 4, and this etcdscope reads versions 1 to 3',
+    'has version 5, and this etcdscope reads versions 1 to 4',
   ],
 ])('error %# names the author’s line', (text, line, message) => {
   expect(checkStory(text, { seed: 1 }).fault).toEqual({
@@ -104,4 +106,22 @@ test('a story that fits both versions, and plays only as the first, does so with
   ])
   expect(checkStory(withVersion('1', text), { seed: 1 }).notes?.warnings).toEqual([])
   expect(checkStory(withVersion('2', text), { seed: 1 }).fault?.line).toBe(9)
+})
+
+test.each([
+  [4, story('crash n1')],
+  [4, `---\nstill: 1\n---\n${story('crash n1', QUESTION)}`.replaceAll('\n', '\r\n')],
+  [1, story('show log')],
+  [2, story('wait until everybody is up; etcdctl put a new\u00a0york')],
+  [3, withVersion('3', story('crash n1'))],
+])('a story that plays as version %i plays the same once it names it', (version, text) => {
+  const before = playStoryOrThrow(text)
+  const named = addStoryVersion(text, before.version)
+  expect(named.match(/^version: \d+/gm)).toEqual([`version: ${version}`])
+  expect(playStoryOrThrow(named).runs[0]?.recording).toEqual(before.runs[0]?.recording)
+})
+
+test('a student’s copy opens, although its deciding line matters only to the solution', () => {
+  const text = story('wait until everybody is up; crash n2 # decides; goal n1 is down')
+  expect(checkStory(withVersion('4', text), { seed: 1 }).fault).toBeNull()
 })

@@ -1,5 +1,6 @@
 import { ok, err, type Result } from '../../base/result.ts'
 import { WorkBudget, catchBudgetExceeded } from '../../sim/story/budget.ts'
+import { playUserStory } from '../../sim/story/check-story.ts'
 import { ExerciseGoalReplayer } from '../../sim/story/goal-replayer.ts'
 import { gradeExerciseRun } from '../../sim/story/grade-run.ts'
 import { parseStory, playStory } from '../../sim/story/play-story.ts'
@@ -11,7 +12,7 @@ import type { QueryHandler } from '../query-handler.ts'
 import type { SeekableRun } from '../run/seekable-run.ts'
 
 export const handlePlayStory: QueryHandler<'play-story'> = (query) => {
-  const played = playStory(query.text, {
+  const played = (query.findsMistakes === true ? playUserStory : playStory)(query.text, {
     ...query,
     readSession: () => query.session,
     resolveLink: (href) => resolveWebUrl(href, query.linkBase),

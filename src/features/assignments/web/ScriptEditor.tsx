@@ -19,6 +19,7 @@ import { EarlierDraftsMenu } from './EarlierDraftsMenu.tsx'
 import { openDraft, useDraft, wrapScriptAsStory, isCaretInLabScript } from './script-draft.ts'
 import styles from './Authoring.module.css'
 import { storyPageUrl } from '../../../web/ui/shared/links.ts'
+import { addStoryVersion } from '../../../story/add-version.ts'
 import { listAuthorNotes } from '../../../story/story.ts'
 import { proseToTextParts } from '../../../i18n/prose-parts.ts'
 import { RichText } from '../../../web/ui/shared/RichText.tsx'
@@ -43,7 +44,8 @@ export async function editRunAsStory(session: Session): Promise<void> {
 /** Returns the link that plays the editor's text. Only a figure's has the solution, which its *Show me* plays. */
 export function getDraftLink(lang: Lang, use: 'link' | 'figure'): string {
   const { someScript, scriptEnd } = getLanguagePack(lang).authoring
-  const { text } = wrapScriptAsStory(useDraft.getState().typed, someScript, scriptEnd)
+  const { typed, version } = useDraft.getState()
+  const text = addStoryVersion(wrapScriptAsStory(typed, someScript, scriptEnd).text, version)
   return storyPageUrl(use === 'figure' ? text : removeSolutions(text))
 }
 
@@ -170,7 +172,7 @@ export function ScriptEditorStrip() {
       isFresh && result?.ok === false
         ? { ...result.error, line: Math.max(1, result.error.line - lineOffset) }
         : null
-    useDraft.setState({ error: found })
+    useDraft.setState({ error: found, ...(result?.ok === true && { version: result.value.version }) })
   }, [result, isFresh, lineOffset])
   // While the author types, the previous preview stays.
   const latest = result?.ok === true ? result.value : null
@@ -200,7 +202,7 @@ export function ScriptEditorStrip() {
       clearTimeout(timer)
     }
   }, [session, preview, isFresh, lineOffset])
-  const page = story === null || story.steps.length === 0 ? null : text
+  const page = story === null || story.steps.length === 0 ? null : addStoryVersion(text, story.version)
   const studentPage = useMemo(() => (page === null ? '' : removeSolutions(page)), [page])
   const caption = lineOffset === 0 ? preview?.caption : undefined
   const render = (prose: StoryProse | null) => (

@@ -1,4 +1,6 @@
 /** The text in the script editor, and the story that it stands for. */
+import { STORY_VERSION } from '../../../migrations/story.ts'
+import { addStoryVersion } from '../../../story/add-version.ts'
 import type { StoryErrorInfo } from '../../../story/page/page.ts'
 import { createDraftStore } from './draft-store.ts'
 
@@ -21,6 +23,8 @@ interface Draft {
   readonly warnedLines: readonly number[]
   /** Output of the line that the caret is on. */
   readonly printed: string
+  /** The version of the story format in which the text was last played. Its links and files name it. */
+  readonly version: number
 }
 
 const EMPTY_DRAFT: Draft = {
@@ -30,6 +34,7 @@ const EMPTY_DRAFT: Draft = {
   error: null,
   warnedLines: [],
   printed: '',
+  version: STORY_VERSION,
 }
 
 export const {
@@ -55,7 +60,8 @@ const FENCE = /^\s*(```|~~~)/
 /** Wraps a bare script in a story page with one `lab script` block. Text that is already a story is returned unchanged. */
 export function wrapScriptAsStory(typed: string, title: string, end: string): ScriptEditorStory {
   if (typed.split('\n').some((line) => FENCE.test(line))) return { text: typed, lineOffset: 0 }
-  return { text: `# ${title}\n\n~~~lab script\n${typed}\n~~~\n\n${end}\n`, lineOffset: 3 }
+  const text = `# ${title}\n\n~~~lab script\n${typed}\n~~~\n\n${end}\n`
+  return { text: addStoryVersion(text, STORY_VERSION), lineOffset: 6 }
 }
 
 /** Returns whether the end of `before` is in lab script: anywhere in a bare script, or inside a story's `lab` block. */

@@ -17,6 +17,8 @@ import { playStoryOrThrow } from '../../../../tests/support/play-story.ts'
 import { fuzzSeeds } from '../../../../tests/support/seeds.ts'
 import { getLanguagePack } from '../../../i18n/translator.ts'
 
+/** The checks that a link to a story of version 4 must pass. */
+const CHECKED = { seed: 1, verify: true, checksText: true }
 const zh = getLanguagePack('zh').logTable
 const en = getLanguagePack('en').logTable
 function tableOf(text: string): LogTable {
@@ -36,10 +38,12 @@ test.each(TABLES.map((table) => [formatLogTable(table, '; '), table] as const))(
   'the elections and the history of %s play as stories, and the table survives its URL',
   (_, table) => {
     for (const election of predictElections(table))
-      expect(playStoryOrThrow(electionStory(table, election, en)).steps).toHaveLength(election.wins ? 3 : 2)
+      expect(playStoryOrThrow(electionStory(table, election, en), CHECKED).steps).toHaveLength(
+        election.wins ? 3 : 2,
+      )
     const verdict = decideLogTable(table)
     const history = defined(verdict.possible === true ? verdict.history : null, 'a history')
-    expect(playStoryOrThrow(historyStory(table, history, zh)).steps).toHaveLength(history.length + 2)
+    expect(playStoryOrThrow(historyStory(table, history, zh), CHECKED).steps).toHaveLength(history.length + 2)
     expect(urlValueToText(textToUrlValue(formatLogTable(table)))).toBe(formatLogTable(table))
   },
 )

@@ -18,6 +18,7 @@ import {
   loadRecordedSession,
   loadStoryMarkdown,
 } from '../../../story/guide/load-guide.ts'
+import { formatStoryError } from '../../../story/page/page.ts'
 import { LECTURE_PAGE, storyRefToPageName, type StoryUrlRef } from '../../../story/story-ref.ts'
 import { evadesExerciseSetup, recordingStartsWith, type DueScriptLine } from '../../../story/exercise.ts'
 import { storyPartContainingStep, type PlayedStory } from '../../../story/story.ts'
@@ -25,7 +26,7 @@ import type { WorkerClient } from '../run/worker-client.ts'
 import type { StoryLoadRequest, ExerciseGoalStatus, LoadedStory } from './story-machine.ts'
 import type { AppState } from '../store/app-state.ts'
 import { loadPrebuiltStory, type PrebuiltStory } from './prebuilt-story.ts'
-import { tryLoadTranslations } from '../../../i18n/translator.ts'
+import { getLanguagePack, tryLoadTranslations } from '../../../i18n/translator.ts'
 import type { Result } from '../../../base/result.ts'
 import type { UserError } from '../../../model/errors/user-error.ts'
 import { loadPictures } from '../pages/features.ts'
@@ -82,10 +83,20 @@ export async function loadAndSimulateStory(
   const isDefaultRun = how.seed === SEED && Object.keys(settings).length === 0
   // The figure is the only preview of a file that `src` names, so a failed command must not play on under a false caption.
   const isAuthorsOwn = linkBase !== undefined
+  // A story's checks hold for its own seed and settings, and must not keep a submission from opening.
+  const findsMistakes = how.untrusted && isDefaultRun && attempt === null
   const played =
     isDefaultRun && prebuilt !== null
       ? prebuilt.story
-      : await play({ ...how, checksCommands: isDefaultRun && isAuthorsOwn })
+      : await play({ ...how, findsMistakes, checksCommands: isDefaultRun && isAuthorsOwn })
+  if (played.mistake !== undefined) {
+    const mistake = formatStoryError(played.mistake)
+    console.warn(`etcdscope: the story "${played.title}" has a mistake at ${mistake}`)
+    if (isFigure && isLocalhost(linkBase ?? location.href))
+      notices.show('error', getLanguagePack(view.lang).guide.storyMistake(mistake), {
+        staysUntilAction: true,
+      })
+  }
   // A story's captions and goals are formatted in its own language, which may differ from the page's.
   await tryLoadTranslations(played.lang)
   const story = storyPartContainingStep(played, resumes || isAssignment ? Infinity : step)
@@ -97,6 +108,11 @@ export async function loadAndSimulateStory(
     .filter(([key, value]) => value !== formatClusterSetting(config, key))
   const again = changed.length === 0 ? story : await play({ ...how, settings: Object.fromEntries(changed) })
   return { ...found, story: storyPartContainingStep(again, Infinity) }
+}
+
+/** Returns whether a URL is on the user's own machine, where an author previews a site. */
+function isLocalhost(url: string): boolean {
+  return /^https?:\/\/(?:(?:[\w-]+\.)*localhost|127(?:\.\d+){3}|0\.0\.0\.0|\[::1?\])(?::\d+)?\//.test(url)
 }
 
 /** Removes the names that are not stories from a custom playlist, and tells the reader which. */

@@ -37,7 +37,8 @@ export function OwnStoryField({
   const plays = async (name: string): Promise<boolean> => {
     const text = findPlaylistStory(guide, name)?.text ?? ''
     const recorded = await loadRecordedSession(text)
-    return (await session.query({ kind: 'play-story', text, seed: 1, untrusted: true, session: recorded })).ok
+    const query = { text, seed: 1, untrusted: true, findsMistakes: true, session: recorded }
+    return (await session.query({ kind: 'play-story', ...query })).ok
   }
   const add = async (): Promise<void> => {
     const { parseStoryPage } = await import('../../../story/page/parse-page.ts')

@@ -2,6 +2,7 @@ import { Check, ChevronDown, X } from 'lucide-react'
 import { useState } from 'react'
 
 import { useT } from '../kit/use-t.ts'
+import { addStoryVersion } from '../../../story/add-version.ts'
 import { getStoryMode, type StoryContext } from '../../session/story/story-state.ts'
 import { useSession, useStorySelector } from '../../session/session-context.tsx'
 import controls from '../kit/controls.module.css'
@@ -121,7 +122,7 @@ export function StoryTitle({ phone }: { readonly phone: boolean }) {
         <span className={styles.untrusted}>{t('unverifiedAuthor')}</span>
       )}
       {isSourceOpen && story !== null && (
-        <StorySourceDialog text={text} onClose={() => setSourceOpen(false)} />
+        <StorySourceDialog text={addStoryVersion(text, story.version)} onClose={() => setSourceOpen(false)} />
       )}
     </div>
   )

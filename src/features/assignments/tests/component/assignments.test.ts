@@ -109,7 +109,7 @@ test('no link for students has the solution', async () => {
   await chooseFromMenu(page, 'Share', 'Copy link')
   expect(await page.readClipboard()).toBe(link)
   await clickButton(page, 'Save as .md')
-  expect(await page.downloads[0]?.text()).toBe(ONE_RESTART_ASSIGNMENT)
+  expect(await page.downloads[0]?.text()).toBe(`---\nversion: 4\n---\n${ONE_RESTART_ASSIGNMENT}`)
   const student = await openPage(link, STILL)
   await clickButton(student, 'Begin')
   await clickTab(student, 'Task')

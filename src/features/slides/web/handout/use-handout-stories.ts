@@ -57,6 +57,7 @@ export function useHandoutStories(list: string | null): {
               text,
               seed: 1,
               untrusted: isOwnStory(name),
+              findsMistakes: isOwnStory(name),
               session: await loadRecordedSession(text),
             })
             return prepare(played.ok ? played.value : undefined, below)
