@@ -50,7 +50,7 @@ export function updateLeaderAndCommit(
   if (softState.lead === server.lead) return
   const wasLeader = server.isLeader
   server.lead = softState.lead
-  if (server.lead !== ID_NONE) server.leaderElectedAt = host.now
+  if (server.isLeader) server.leaderElectedAt = host.now
   if (wasLeader !== server.isLeader) updateLeaderDuties(server, host)
   updateWatchNoLeaderTimer(server, host)
   if (server.lead === ID_NONE) return

@@ -58,7 +58,7 @@ export class ServerState {
   lead: Id64 = ID_NONE
   term = 0
   committed = 0
-  /** When `lead` last changed to a member, on this member's clock. */
+  /** When this member last became leader, on its own clock (etcd's `leadElectedTime`). */
   leaderElectedAt: SimMicros = 0
   /**
    * The leader according to the raft node layer, which is updated immediately. Proposals are queued while it is

@@ -167,13 +167,17 @@ describe('ports', () => {
 })
 
 describe('the server’s timeout', () => {
-  test('a write that was forwarded to a crashed leader blames the leader’s failure', async () => {
-    const { wait, send, run, leader, follower } = await startCluster()
+  test('a write that was forwarded to a crashed leader blames that failure only on the next leader', async () => {
+    const { cluster, wait, send, run, leader, follower, other } = await startCluster()
     await run(`crash ${leader}`)
     await wait(500)
-    const call = send(follower, put('a'))
+    const calls = [follower, other].map((member) => send(member, put('a')))
     await wait(7100)
-    expect(outcomes(call)).toEqual(['etcdserver: request timed out, possibly due to previous leader failure'])
+    const [winner, loser] = (cluster.sim.leader()?.name === follower ? calls : calls.toReversed()).map(
+      outcomes,
+    )
+    expect(winner).toEqual(['etcdserver: request timed out, possibly due to previous leader failure'])
+    expect(loser).toEqual(['etcdserver: request timed out'])
   })
 
   test('without a quorum, the error says whether the write was proposed', async () => {
