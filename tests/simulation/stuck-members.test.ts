@@ -366,3 +366,24 @@ wait 1s`)
     expect(outputOf('get late')).toContain('"Count" : 0')
   })
 })
+
+// Real 3.5.37 serves the two in either order: of 9 runs with the query first, 4 reported the renewed lease.
+test.each([
+  ['timetolive $lease', 'keep-alive $lease --once', 24],
+  ['keep-alive $lease --once', 'timetolive $lease', 29],
+])('a follower that resumes serves "lease %s" before a later "lease %s"', (first, second, seconds) => {
+  const { out } = playLabScript(`set release=3.5.37
+wait until leader
+transfer n1
+wait 1s
+etcdctl lease grant 30
+pause n2
+wait 2s
+etcdctl lease ${first} --endpoints=n2 &
+wait 500ms
+etcdctl lease ${second} --endpoints=n2 &
+wait 3s
+resume n2
+wait 1s`)
+  expect(out.join('')).toContain(`remaining(${seconds}s)`)
+})
