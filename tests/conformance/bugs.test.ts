@@ -19,9 +19,9 @@ const TRIES_WITH_BUG = 30
 const TRIES_WITH_FIX = caseCount(1)
 
 const CASES = (Object.keys(BUG_REPRO_RECIPES) as (keyof typeof BUG_REPRO_RECIPES)[]).map((name) => {
-  const last = TESTED_RELEASES.findLastIndex((release) =>
-    isReleaseInRanges(release, ETCD_BUGS[name].releases),
-  )
+  const isAffected = TESTED_RELEASES.map((release) => isReleaseInRanges(release, ETCD_BUGS[name].releases))
+  // A fix may be missing from a later minor version.
+  const last = isAffected.findLastIndex((has, i) => has && isAffected[i + 1] === false)
   return [name, TESTED_RELEASES[last]!, TESTED_RELEASES[last + 1]!] as const
 })
 

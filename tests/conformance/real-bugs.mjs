@@ -41,6 +41,21 @@ wait 2200ms`)
     },
   },
 
+  'removed-leader-serves-reads': {
+    members: 2,
+    async force(cluster) {
+      await mustRun(cluster, 'put k old')
+      // The latency keeps n1 from hearing that n2 rejects it, which would stop it at once.
+      await cluster.run('wait until healthy\nlatency n2 -> n1 300ms')
+      // n1 stops a second after its removal, too soon for n2 to be elected. Any answer without n2 shows the bug.
+      await mustRun(cluster, 'member remove $n1')
+      await cluster.run('partition n1 | n2')
+      const read = await tryEtcdctl(cluster, 'get k --print-value-only --command-timeout=300ms')
+      if (read !== 'old') await mustRun(cluster, 'get k --consistency=s --command-timeout=300ms')
+      return [read === 'old', `removed and isolated, n1 says ${read || 'nothing'}`]
+    },
+  },
+
   'applies-before-save': {
     members: 1,
     disks: true,

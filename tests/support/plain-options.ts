@@ -18,6 +18,7 @@ export const BASE_RAFT_OPTIONS: Omit<RaftConfig, 'id' | 'storage' | 'rng' | 'app
   stepDownOnRemoval: false,
   keepTimerOnHigherTerm: false,
   stayCandidateOnRejection: false,
+  removedLeaderSkipsReadQuorum: true,
   rulesOff: [],
   release: '3.7',
   debugLines: false,

@@ -40,6 +40,11 @@ export interface RaftConfig {
    * follower once it cannot win.
    */
   readonly stayCandidateOnRejection: boolean
+  /**
+   * True for a leader to skip ReadIndex confirmation whenever its configuration has one voter, even if that is another node
+   * (etcd issue 22652).
+   */
+  readonly removedLeaderSkipsReadQuorum: boolean
   /** Names of the safety rules (see run/config) to disable on this node. Unknown names are ignored. */
   readonly rulesOff: readonly string[]
   /** Source of randomized election timeouts, which lie in [electionTick, 2 × electionTick). */

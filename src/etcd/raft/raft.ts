@@ -40,6 +40,7 @@ export interface RaftSettings {
   readonly stepDownOnRemoval: boolean
   readonly keepTimerOnHigherTerm: boolean
   readonly stayCandidateOnRejection: boolean
+  readonly removedLeaderSkipsReadQuorum: boolean
   readonly off: DisabledRaftRules
 }
 
@@ -246,6 +247,7 @@ function settingsOf(config: RaftConfig): RaftSettings {
     stepDownOnRemoval: config.stepDownOnRemoval,
     keepTimerOnHigherTerm: config.keepTimerOnHigherTerm,
     stayCandidateOnRejection: config.stayCandidateOnRejection,
+    removedLeaderSkipsReadQuorum: config.removedLeaderSkipsReadQuorum,
     off: {
       staleLogVoteCheck: off('stale-log-vote-check'),
       commitOwnTerm: off('commit-own-term'),

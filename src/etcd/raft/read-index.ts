@@ -8,7 +8,8 @@ import { bcastHeartbeatWithContext, committedEntryInCurrentTerm } from './replic
 
 /** Handles a MsgReadIndex on the leader, which determines the index at which the read is safe to serve. */
 export function handleReadIndex(r: Raft, m: Message): void {
-  if (r.trk.isSingleton()) {
+  const [[onlyVoter]] = r.trk.config.voters
+  if (r.trk.isSingleton() && (onlyVoter === r.id || r.settings.removedLeaderSkipsReadQuorum)) {
     respondToReadIndex(r, m, r.log.committed)
     return
   }

@@ -56,6 +56,15 @@ export const ETCD_BUGS = {
     violates: 'linearizability',
     story: 'bug-stale-read',
   },
+  /**
+   * A leader that has removed itself and left one voter serves linearizable reads without asking that voter. The Raft
+   * library has the fix in no tagged version, so only 3.5, which has its own copy of the library, is fixed.
+   */
+  'removed-leader-serves-reads': {
+    issue: 22652,
+    releases: '3.4.0-3.4.45 3.5.0-3.5.35 3.6.0-3.6.18 3.7.0-3.7.5',
+    violates: 'linearizability',
+  },
   /** A single voter applies an entry and responds to the client concurrently with writing it to the WAL. */
   'applies-before-save': {
     issue: 14370,

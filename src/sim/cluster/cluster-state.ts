@@ -78,8 +78,6 @@ export class SimClusterState {
   requestedVoters: ReadonlySet<Name> = new Set()
   /** True if the last reported configuration is a joint configuration. */
   joint = false
-  /** Smallest number of voters that the cluster has ever had. */
-  minVoters: number
   /**
    * True once a process has run on a disk that lost or corrupted durable data. Raft's invariants no longer apply then.
    */
@@ -117,7 +115,6 @@ export class SimClusterState {
     readonly rngs: SubsystemRngs,
     readonly links: SimNetworkLinks,
   ) {
-    this.minVoters = config.initialCluster.length
     this.configuredTo = new Map([[clusterIdOf(config), config.initialCluster.length]])
   }
 
@@ -161,7 +158,6 @@ export class SimClusterState {
         member.diskState = readPersistedRaftState(member.disk)
     }
     this.configuredTo = new Map([[clusterIdOf(this.config), confChangeIndex]])
-    this.minVoters = members.filter(({ membership }) => membership === 'voter').length
     this.tampered = true
   }
 
@@ -199,7 +195,6 @@ export class SimClusterState {
     copy.reportedEffects = this.reportedEffects
     copy.requestedVoters = this.requestedVoters
     copy.joint = this.joint
-    copy.minVoters = this.minVoters
     copy.tampered = this.tampered
     copy.hasResurrectedEntries = this.hasResurrectedEntries
     copy.copies = this.copies

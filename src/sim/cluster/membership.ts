@@ -20,7 +20,6 @@ export function onConfChangeApplied(
   const { clusterId } = by.identity
   if (index <= (cluster.configuredTo.get(clusterId) ?? 0)) return
   cluster.configuredTo = new Map(cluster.configuredTo).set(clusterId, index)
-  cluster.minVoters = Math.min(cluster.minVoters, state.voters.length)
   for (const change of changes) applyMemberChange(cluster, by, change, state)
   const joint = state.votersOutgoing.length > 0
   if (joint === cluster.joint) return

@@ -118,11 +118,6 @@ export class Simulation {
     return this.cluster.trace
   }
 
-  /** Smallest number of voters that the cluster has ever had. */
-  get minVoters(): number {
-    return this.cluster.minVoters
-  }
-
   /**
    * True once a process has run on a disk that lost or corrupted durable data. Raft's invariants no longer apply then.
    */

@@ -32,6 +32,26 @@ it.each(STORIES)('%s: %s violates an invariant on etcd %s, and none on %s', (bug
   expect(played(story, after).rules).toEqual([])
 })
 
+// On real servers, the removed and isolated leader answered on 3.4.23, 3.6.18 and 3.7.5, and not on 3.5.37.
+test.each(['3.4.23', '3.5.35', '3.6.18', '3.7.5'] as const)(
+  'a removed leader serves a stale read on etcd %s',
+  (release) => {
+    const { results, rules, causes } = played('removed-leader-read', release)
+    expect(results.at(-1)?.stdout).toBe('k\nold\n')
+    expect(rules).toEqual(['linearizability'])
+    expect(causes).toEqual([{ kind: 'bug', bug: 'removed-leader-serves-reads', issue: 22652 }])
+  },
+)
+
+test.each(['3.5.36', '3.5.37'] as const)(
+  'a removed leader serves no read by itself on etcd %s',
+  (release) => {
+    const { results, rules } = played('removed-leader-read', release)
+    expect(results.at(-1)).toMatchObject({ stdout: '', exit: 1 })
+    expect(rules).toEqual([])
+  },
+)
+
 test('a watch from the compaction revision receives a delete at that revision, in releases that keep it', () => {
   const watchOutput = (release: EtcdRelease): string | undefined =>
     playLabScript(`set release=${release}
@@ -47,7 +67,7 @@ wait 300ms`).results.at(-2)?.stdout
 })
 
 test('after alarm list requests, etcd 3.5.4 takes a snapshot that it cannot restart from', () => {
-  const last = (release: EtcdRelease): ReturnType<typeof playLabScript> =>
+  const last = (release: EtcdRelease, start = 'restart n1'): ReturnType<typeof playLabScript> =>
     playLabScript(`set release=${release}
 set members=1
 set snapshotCount=2
@@ -58,8 +78,9 @@ etcdctl alarm list
 etcdctl alarm list
 etcdctl alarm list
 crash n1
-restart n1
+${start}
 wait 2s`)
+  expect(last('3.5.4', 'etcd --name n1').rules).toEqual([ETCD_BUGS['leaves-index-behind'].violates])
   expect(last('3.5.4').rules).toEqual([ETCD_BUGS['leaves-index-behind'].violates])
   expect(last('3.5.5').rules).toEqual([])
 })

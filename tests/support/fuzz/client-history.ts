@@ -1,5 +1,6 @@
 import { defined } from '../../../src/base/assert.ts'
 import { createViolation, type InvariantViolation } from '../../../src/sim/cluster/checkers/checker.ts'
+import { isSoleVoterReadBeforeCommit } from '../../../src/sim/cluster/checkers/linearizability.ts'
 import type { Simulation } from '../../../src/sim/cluster/simulation.ts'
 import { checkLinearizability } from '../linearizability/check-linearizability.ts'
 import type { HistoryOperation } from '../linearizability/operation.ts'
@@ -13,7 +14,7 @@ type ClientDoneEvent = Extract<TraceEvent, { kind: 'client-done' }>
 
 /**
  * Records the key operations of a fuzz run and checks the whole history for linearizability. Ignores serializable
- * reads, and reads in a cluster that ever had a single voter (see `linearizability.ts`). Recording stops once disks are
+ * reads, and those of `isSoleVoterReadBeforeCommit`. Recording stops once disks are
  * tampered with. Times are trace event IDs, which also order events within one microsecond.
  */
 export class ClientHistory {
@@ -29,9 +30,11 @@ export class ClientHistory {
         const { client, request, what, id } = event
         const operation = pendingOperation(what)
         if (operation !== null) this.operations.set(request, { ...operation, client, call: id, end: null })
+      } else if (event.kind === 'read-index' && isSoleVoterReadBeforeCommit(event, sim)) {
+        this.operations.delete(event.request)
       } else if (event.kind === 'client-done' && event.status === 'ok') {
         const pending = this.operations.get(event.request)
-        if (pending === undefined || (event.what.verb === 'get' && sim.minVoters === 1)) continue
+        if (pending === undefined) continue
         const operation = { ...completedOperation(pending, event), end: event.id }
         this.operations.set(event.request, operation)
         this.responses.set(operation, event)

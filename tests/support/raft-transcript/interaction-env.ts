@@ -42,6 +42,7 @@ export const DEFAULT_RAFT_TEST_NODE_OPTIONS: RaftTestNodeOptions = {
   stepDownOnRemoval: false,
   keepTimerOnHigherTerm: false,
   stayCandidateOnRejection: false,
+  removedLeaderSkipsReadQuorum: true,
 }
 
 interface TranscriptNode {

@@ -95,6 +95,7 @@ function raftConfig({ id, config, etcd, rng }: ServerOptions, storage: MemorySto
     stepDownOnRemoval: false,
     keepTimerOnHigherTerm: config.paper === true,
     stayCandidateOnRejection: config.paper === true,
+    removedLeaderSkipsReadQuorum: etcd.has('removed-leader-serves-reads'),
     rulesOff: config.paper === true ? [...config.rulesOff, 'no-op'] : config.rulesOff,
     rng: rng.clone(),
     release: etcd.raftLines,

@@ -11,18 +11,18 @@ import {
 } from './checker.ts'
 
 const NAME = 'durability-of-acknowledged-writes'
-const EVENT_KINDS = ['applied', 'client-done', 'crashed', 'truncated'] as const
+const EVENT_KINDS = ['committed', 'configured', 'applied', 'client-done', 'crashed', 'truncated'] as const
 type ObservedKind = (typeof EVENT_KINDS)[number]
 
 /**
- * Durability invariant: an acknowledged write is on the disks of a quorum and stays there. Checked on every client
- * response, crash and log truncation.
+ * Durability invariant: an acknowledged write is on the disks of a quorum and stays there. The quorum is that of the
+ * voters that committed it, or of a smaller configuration since. Checked on every client response, crash and log truncation.
  */
 export const durabilityChecker: InvariantDefinition = {
   name: NAME,
   description: 'an acknowledged write is never lost',
   eventKinds: EVENT_KINDS,
-  create: () => checker(new Map(), NO_ENTRY),
+  create: () => checker(new Map(), NO_ENTRY, []),
 }
 
 /** Identifies a log entry. */
@@ -33,17 +33,36 @@ interface EntryId {
 
 const NO_ENTRY: EntryId = { index: 0, term: 0 }
 
+/** The entries up to index `to`, and after those of the span before, which a quorum of `voters` voters must hold. */
+interface CommittedSpan {
+  readonly to: number
+  readonly voters: number
+}
+
 /**
  * Creates the checker. `applied` maps each revision to the entry that created it; `acknowledged` is the last entry
  * acknowledged to a client.
  */
-function checker(applied: Map<number, EntryId>, acknowledged: EntryId): InvariantChecker<ObservedKind> {
+function checker(
+  applied: Map<number, EntryId>,
+  acknowledged: EntryId,
+  spans: readonly CommittedSpan[],
+): InvariantChecker<ObservedKind> {
   let highest = acknowledged
   return {
     observe(events, sim) {
       const found: InvariantViolation[] = []
       for (const event of events) {
-        if (event.kind === 'applied') {
+        if (event.kind === 'committed') {
+          const { member, leads, to } = event
+          // The event counts no voters in a joint configuration, which needs a majority of the incoming ones too.
+          const voters = event.voters || (sim.member(member).server?.node.status().voters.length ?? 1)
+          const last = spans.at(-1)
+          if (leads && to > (last?.to ?? 0))
+            spans = [...(last?.voters === voters ? spans.slice(0, -1) : spans), { to, voters }]
+        } else if (event.kind === 'configured') {
+          spans = spans.map(({ to, voters }) => ({ to, voters: Math.min(voters, event.voters) }))
+        } else if (event.kind === 'applied') {
           const { revision, index, term } = event
           if (index < (applied.get(revision)?.index ?? Infinity)) applied.set(revision, { index, term })
           applied.delete(revision - CHECKED_HISTORY)
@@ -52,7 +71,7 @@ function checker(applied: Map<number, EntryId>, acknowledged: EntryId): Invarian
           if (written.index > highest.index) highest = written
         }
         if (event.kind !== 'client-done' && event.kind !== 'crashed' && event.kind !== 'truncated') continue
-        if (isOnQuorum(sim, highest)) continue
+        if (isOnQuorum(sim, highest, spans)) continue
         const { index, term } = highest
         const detail = `entry ${index} of term ${term} was acknowledged, and fewer than a quorum have it on disk`
         found.push(createViolation(NAME, event, { members: [], index, term, detail }))
@@ -60,7 +79,7 @@ function checker(applied: Map<number, EntryId>, acknowledged: EntryId): Invarian
       }
       return found
     },
-    clone: () => checker(new Map(applied), highest),
+    clone: () => checker(new Map(applied), highest, spans),
   }
 }
 
@@ -72,10 +91,10 @@ function isWrite({ verb }: ClientRequest): boolean {
  * Returns true if a quorum has the entry on disk. A disk that the user wiped counts as having it, so only the others
  * are checked.
  */
-function isOnQuorum(sim: Simulation, { index, term }: EntryId): boolean {
+function isOnQuorum(sim: Simulation, { index, term }: EntryId, spans: readonly CommittedSpan[]): boolean {
   if (index === 0) return true
   const holders = sim.members.filter(
     (member) => member.diskTampered || hasStoredEntry(member, index, term),
   ).length
-  return holders >= quorumSize(sim.minVoters)
+  return holders >= quorumSize(spans.find(({ to }) => index <= to)?.voters ?? 1)
 }

@@ -1,4 +1,6 @@
+import type { TraceEventOf } from '../../../model/events/trace.ts'
 import { isKeyRequest } from '../../../model/input/client-request.ts'
+import type { Simulation } from '../simulation.ts'
 import {
   createViolation,
   type InvariantChecker,
@@ -7,14 +9,13 @@ import {
 } from './checker.ts'
 
 const NAME = 'linearizability'
-const EVENT_KINDS = ['client-sent', 'client-done'] as const
+const EVENT_KINDS = ['client-sent', 'read-index', 'client-done'] as const
 type ObservedKind = (typeof EVENT_KINDS)[number]
 
 /**
  * Checks linearizability using revisions, which order all writes: a response must not be older than any response that a
- * client received before the request began. Serializable reads and failed requests are ignored.
- * Reads are also ignored if the cluster has ever had a single voter. The Raft library serves those immediately from the
- * commit index (raft stepLeader, MsgReadIndex), which after a restart can be behind acknowledged writes.
+ * client received before the request began. Serializable reads and failed requests are ignored, and so are
+ * the reads of `isSoleVoterReadBeforeCommit`.
  */
 export const linearizabilityChecker: InvariantDefinition = {
   name: NAME,
@@ -31,16 +32,17 @@ function checker(before: number, began: Map<number, number>): InvariantChecker<O
   let highestRevision = before
   return {
     observe(events, sim) {
-      const singleVoter = sim.minVoters === 1
       const found: InvariantViolation[] = []
       for (const event of events) {
         if (event.kind === 'client-sent' && isKeyRequest(event.what))
           began.set(event.request, highestRevision)
+        if (event.kind === 'read-index' && isSoleVoterReadBeforeCommit(event, sim))
+          began.delete(event.request)
         if (event.kind !== 'client-done' || !isKeyRequest(event.what)) continue
         const minRevision = began.get(event.request) ?? 0
         began.delete(event.request)
         const serializable = event.what.verb === 'get' && event.what.serializable
-        if (event.status !== 'ok' || serializable || (singleVoter && event.what.verb === 'get')) continue
+        if (event.status !== 'ok' || serializable) continue
         const { revision } = event
         // A delete that matches no keys does not increase the revision, so it is treated like a read.
         const tooOld = event.what.verb === 'put' ? revision <= minRevision : revision < minRevision
@@ -54,4 +56,19 @@ function checker(before: number, began: Map<number, number>): InvariantChecker<O
     },
     clone: () => checker(highestRevision, new Map(began)),
   }
+}
+
+/**
+ * Returns whether a leader that is the only voter confirmed a read before it had committed an entry of its own term. The Raft
+ * library answers from the commit index at once (`stepLeader`, MsgReadIndex), which can then be behind acknowledged writes.
+ */
+export function isSoleVoterReadBeforeCommit(
+  { member, stage, index }: TraceEventOf<'read-index'>,
+  sim: Simulation,
+): boolean {
+  const node = sim.member(member).server?.node
+  if (stage !== 'confirmed' || node === undefined) return false
+  const { voters, votersOutgoing, lead, term } = node.status()
+  const isSoleVoter = voters.length === 1 && votersOutgoing.length === 0 && voters[0] === lead
+  return isSoleVoter && (node.term(index) || term) < term
 }

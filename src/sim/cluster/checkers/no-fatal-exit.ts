@@ -1,4 +1,5 @@
-import type { TraceEvent } from '../../../model/events/trace.ts'
+import { hasWal } from '../../../etcd/server/start/recover.ts'
+import type { TraceEventOf } from '../../../model/events/trace.ts'
 import { isDiskFullError } from '../../../etcd/server/storage/no-space.ts'
 import { TOO_MANY_LEARNERS } from '../../../etcd/server/start/read-boot-state.ts'
 import { MEMBER_REMOVED_ERROR } from '../../../etcd/server/server-log.ts'
@@ -47,8 +48,15 @@ function checker(): InvariantChecker<ObservedKind> {
   }
 }
 
-/** Returns true if the exit was caused by the user launching the member with flags that do not match the cluster. */
-function isCausedByFlags({ cause }: TraceEvent, { trace }: Simulation): boolean {
-  const by = trace.get(cause)
-  return by?.kind === 'input' && by.input.kind === 'launch'
+/** Matches the errors with which a command line can stop a member before it reads its WAL. */
+const FLAG_ERROR = /address already in use|flag provided but not defined/
+
+/**
+ * Returns true if the exit was caused by the user launching the member with flags that do not match the cluster. A member
+ * with a WAL ignores the flags that describe the cluster, so they do not excuse a failure to recover.
+ */
+function isCausedByFlags({ cause, member, text }: TraceEventOf<'stopped'>, sim: Simulation): boolean {
+  const by = sim.trace.get(cause)
+  const isLaunch = by?.kind === 'input' && by.input.kind === 'launch'
+  return isLaunch && (!hasWal(sim.member(member).disk) || FLAG_ERROR.test(text))
 }

@@ -52,6 +52,13 @@ const TRIGGERS: Readonly<Record<ViolatingBugName, BugTrigger>> = {
     // A follower that gets such a snapshot starts from the stale index.
     alsoViolates: 'revision-monotonicity',
   },
+  'removed-leader-serves-reads': {
+    needs: (event, sim) => {
+      if (event.kind !== 'read-index' || event.stage !== 'confirmed') return false
+      const status = sim.member(event.member).server?.node.status()
+      return status?.voters.length === 1 && status.voters[0] !== status.lead
+    },
+  },
   'read-index-reuses-id': {
     needs: (event, sim) =>
       event.kind === 'read-index' &&
