@@ -30,7 +30,7 @@ const LAYERS = {
 
 /** The parts of a feature. Each may import what the named core folder may, that folder itself, and the listed parts and packages. */
 const FEATURE_PARTS = {
-  model: ['story', 'model', 'd3-dsv linkify-it postal-mime'],
+  model: ['story', 'model', 'd3-dsv postal-mime'],
   worker: ['worker', 'model worker'],
   i18n: ['i18n', 'model i18n'],
   renderer: ['renderer', 'model i18n renderer'],

@@ -12,13 +12,19 @@ export function unescapeHash(hash: string): string {
 /**
  * Serializes parameters as a URL hash, without the leading `#`. Every hash is built here, so that no value can inject a
  * key. The characters `!'+,/:@~` stay unescaped, to keep links readable. The last value ends in a letter or a digit, because
- * Markdown and chat programs leave trailing punctuation out of a link.
+ * Markdown and chat programs leave trailing punctuation out of a link. They and spreadsheets also act on the punctuation
+ * inside it, so the name in `by` has none.
  */
 export function formatHashParams(params: URLSearchParams | Readonly<Record<string, string>>): string {
   return String(new URLSearchParams(params))
     .replaceAll('+', '%20')
     .replace(/%(2[17BCF]|3A|40|7E)/g, decodeURIComponent)
-    .replace(/[^a-z\d=]$/i, (last) => `%${last.charCodeAt(0).toString(16).toUpperCase()}`)
+    .replace(/(?<=(?:^|&)by=)[^&]+/, (name) => name.replaceAll(/[^a-z\d%]/gi, escapeAscii))
+    .replace(/[^a-z\d=]$/i, escapeAscii)
+}
+
+function escapeAscii(character: string): string {
+  return `%${character.charCodeAt(0).toString(16).toUpperCase()}`
 }
 
 /** Returns a link with some parameters of its hash set, or removed if they are null. */

@@ -30,10 +30,12 @@ test('an exercise is found by search and solved by pointer, and the CLI grades i
   await chooseMemberAction(page, 'n3', 'Make leader')
   await advanceTime(page, 2)
   expect(getExercise()).toHaveTextContent('Solved.')
+  expect(page.getByRole('button', { name: 'Copy my solution' })).toBeDisabled()
+  await fill(page, page.getByLabelText('Your name'), 'Ada')
   await clickButton(page, 'Copy my solution')
   expect(readStatuses(page)).toMatch(/copied/i)
   let output = ''
-  await main(['grade', `Ada ${await page.readClipboard()}`], {
+  await main(['grade', await page.readClipboard()], {
     out: (text) => (output += text),
     err: () => undefined,
   })

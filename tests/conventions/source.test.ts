@@ -73,6 +73,7 @@ test('the version in links matches package.json and the changelog', () => {
  * language need not be the page's.
  */
 const LANGUAGE_EXEMPT = [
+  'src/features/assignments/model/class-table.ts',
   'src/features/assignments/model/teacher-words.ts',
   'src/base/lang.ts',
   'src/migrations/exercise-texts.ts',

@@ -143,6 +143,7 @@ export const guide = {
   startAgain: 'Start again',
   nextExercise: 'Next exercise',
   yourName: 'Your name',
+  nameFirst: 'enter your name first',
 }
 
 export const search = {

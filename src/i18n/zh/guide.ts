@@ -134,6 +134,7 @@ export const guide: Catalog<'guide'> = {
   startAgain: '重新开始',
   nextExercise: '下一个练习',
   yourName: '你的名字',
+  nameFirst: '请先填写你的名字',
 }
 
 export const search: Catalog<'search'> = {

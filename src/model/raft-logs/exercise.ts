@@ -126,7 +126,7 @@ export function studentLogTable({ classSeed, student }: StudentVariant): LogTabl
   return randomLogTable(Rng.fromSeed(classSeed).fork(normalizeStudentName(student)))
 }
 
-export function normalizeStudentName(name: string): string {
+function normalizeStudentName(name: string): string {
   return name.normalize('NFKC').toLowerCase().replaceAll(/\s/g, '')
 }
 

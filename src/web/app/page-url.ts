@@ -128,7 +128,7 @@ export function screenStateToUrlHash(screen: UrlScreenState, opened: UrlHashPara
 /** Returns the URL keys for what the user has changed in a story: its run, the playhead, the slider or the panel. */
 function storyRunKeys(screen: UrlScreenState): Partial<UrlHashParams> {
   const { view, run, moment } = screen.state
-  const { source, story, step, resumes, settings, sliderIndex } = screen.story.context
+  const { source, story, step, resumes, settings, sliderIndex, student } = screen.story.context
   if (story === null || moment === null || run.recording === null) return {}
   const panel = view.showsSideView ? null : view.panel
   if (isRunPrivate(screen.state)) return { panel }
@@ -145,10 +145,12 @@ function storyRunKeys(screen: UrlScreenState): Partial<UrlHashParams> {
   if (screen.story.phase === 'takenOver') return { ...changed, option, step: step + 1 }
   if (story.task === null || !isAttemptingTask(screen.story)) return shown
   const hasWaited = !screen.isPlaying && comparePos(moment.pos, story.task.begins) !== 0
-  const isAttempt = resumes || hasWaited || run.userActions.length > 0 || Object.keys(settings).length > 0
-  if (!isAttempt) return shown
+  const author = student?.trim() || null
+  const isAttempt =
+    resumes || hasWaited || author !== null || run.userActions.length > 0 || Object.keys(settings).length > 0
+  if (!isAttempt) return { ...shown, author }
   const expect = getAttemptFingerprint(screen.story.context, moment.pos, computeLinkFingerprint(moment.world))
-  return { ...changed, ...replayToUrlFields(source, expect), step: null }
+  return { ...changed, ...replayToUrlFields(source, expect), step: null, author }
 }
 
 function playheadKeys({ state: { moment, view }, isPlaying }: UrlScreenState): Partial<UrlHashParams> {

@@ -3,43 +3,39 @@ import { expect, test } from 'vitest'
 import { err } from '../../../base/result.ts'
 import { compressTextForUrl } from '../../../model/recording/text-link.ts'
 import { parseEntry } from '../tests/sample-assignment.ts'
-import { gradeClassListEntry, formatGradesCsv, parseStudentSubmission } from './attempts.ts'
+import { gradeClassListEntry, parseStudentSubmission } from './attempts.ts'
+import { formatGradesCsv } from './grade-formats.ts'
+import { buildGradeRows } from './grade-rows.ts'
 
 const LINK = 'https://x.example/#v=1&exercise=n3-leads'
 
-test.each([
-  [`Ada L. ${LINK}`, 'Ada L.'],
-  [`${LINK} Ada #12`, 'Ada #12'],
-  [`"Ada","${LINK}"`, 'Ada'],
-  [`Ada;${LINK};`, 'Ada'],
-  [`Ada\t<${LINK}>`, 'Ada'],
-  [`Bo ${LINK}${','.repeat(100_000)}`, 'Bo'],
-])('parses a name and a link from any pasted format: %#', async (line, studentName) => {
-  expect(parseStudentSubmission(await parseEntry(line))).toMatchObject({
-    studentName,
-    link: LINK,
-    task: 'n3-leads',
+async function readRow(text: string) {
+  return buildGradeRows([{ attempt: parseStudentSubmission(await parseEntry(text)), grade: err('') }])[0]
+}
+
+test('the name in the link names its row, without control characters, and the label only if there is none', async () => {
+  expect(await readRow(`Bo ${LINK}&by=${encodeURIComponent('李 \u001b[1A')}`)).toMatchObject({
+    who: '李  [1A',
+    labels: ['Bo'],
   })
-})
-
-test('falls back to the name in the link, with control characters removed', async () => {
-  const link = `${LINK}&by=${encodeURIComponent('李 \u001b[1A')}`
-  expect(
-    (await Promise.all([link, `Bo ${link}`].map(parseEntry))).map(
-      (entry) => parseStudentSubmission(entry).studentName,
-    ),
-  ).toEqual(['李  [1A', 'Bo (李  [1A)'])
+  expect(await readRow(`Bo ${LINK}${','.repeat(100_000)}`)).toMatchObject({ who: 'Bo', link: LINK })
 })
 
 test.each([
-  ['Núñez José', 'José Núñez', null],
-  ['"Núñez, José"', 'José Núñez', null],
-  ['王 小明', '王小明', null],
-  ['Tom Li', 'Tom Lee', 'Tom Lee'],
-])('listed as %s and signed as %s, the second name shown is %s', async (listed, signed, signedAs) => {
-  const entry = await parseEntry(`${listed} ${LINK}&by=${encodeURIComponent(signed)}`)
-  expect(parseStudentSubmission(entry)).toMatchObject({ signedAs })
-})
+  ['Núñez José', 'Jose Nunez', false],
+  ['"Núñez, José"', 'José', false],
+  ['王 小明', '王小明', false],
+  ['s123@x.example', 'Ada', false],
+  ['Tom Li', 'Tom Lee', true],
+  ['Alice', 'Li', true],
+  ['王小红', '王小明', true],
+])(
+  'a spreadsheet’s %s, who hands in the link of %s, is another student: %s',
+  async (listed, signed, isOther) => {
+    const row = await readRow(`Name,Link\n${listed},${LINK}&by=${encodeURIComponent(signed)}`)
+    expect(row?.review.some(({ reason }) => reason === 'two-names')).toBe(isOther)
+  },
+)
 
 test("an assignment's ID depends on its text, not on how the link encodes it", async () => {
   const [one, padded, other] = await Promise.all(
@@ -57,7 +53,7 @@ test('no CSV cell is a formula, whether cells are split on commas or semicolons'
       grade: err(''),
     })),
   )
-  const cells = formatGradesCsv(graded).split(/[,;\r\n\t]/)
+  const cells = formatGradesCsv(buildGradeRows(graded)).split(/[,;\r\n\t]/)
   expect(cells.filter((cell) => /^["\s]*[=+@-]/.test(cell))).toEqual([])
 })
 

@@ -2,6 +2,7 @@ import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 
 import { defined } from '../../../base/assert.ts'
+import { withHashParams } from '../../../base/hash-params.ts'
 import { err } from '../../../base/result.ts'
 import { encodeRecording } from '../../../model/recording/recording-link.ts'
 import { DEFAULT_RECORDING } from '../../../model/recording/default-recordings.ts'
@@ -19,21 +20,34 @@ async function parse(text: string): Promise<ClassList> {
 
 const wrap = (link: string): string => link.replaceAll(/.{72}(?=.)/g, '$&\n')
 
+/** Returns each entry's labels, with `: no link` for a student without one. `LINK` is a new link each time, and `SAME` always one. */
+async function listLabels(text: string): Promise<readonly string[]> {
+  let seed = 0
+  const { entries } = await parse(
+    text.replaceAll(/LINK|SAME/g, (word) => linkOf(word === 'SAME' ? 0 : ++seed)),
+  )
+  return entries.map(({ labels, link }) => labels.join(' / ') + (link === '' ? ': no link' : ''))
+}
+
 /** The lines above the students, and the text for one student. */
 const FORMS: Readonly<
   Record<string, readonly [top: string, format: (name: string, link: string, i: number) => string]>
 > = {
   'a plain list': ['', (name, link) => `${name} ${link}`],
   'names after the links': ['', (name, link) => `${link} ${name}`],
-  'names above the links': ['', (name, link) => `${name}\n${link}`],
   'a title and empty rows': ['Homework 3\n\n', (name, link) => `  ${name}\u00a0 ${link} \n`],
   'a title with a date': ['Raft, due 2027-01-05 10:00\n', (name, link) => `${name} ${link}`],
-  'a numbered list': ['', (name, link, i) => `${i + 1}. ${name} - ${link}.`],
+  'a dash and a period': ['', (name, link) => `${name} - ${link}.`],
+  'wrapped and quoted lines': [
+    '',
+    (name, link) => `> ${name} ${wrap(link).replaceAll('\n', '\n> ')}\nThanks`,
+  ],
+  'quoted cells without a header': ['', (name, link) => `"${name}","${link}"`],
   'Markdown links': ['', (name, link) => `- [${name}](${link})`],
   'links that are their own label': ['', (name, link) => `${name}: [${link}](${link})`],
   'a Markdown table': ['| Name | Link |\n|---|---|\n', (name, link) => `| ${name} | ${link} |`],
   'Chinese punctuation': ['', (name, link) => `${name}：（${link}）。`],
-  'no space around the link': ['', (name, link) => `${name}${link}谢谢`],
+  'no space around the link': ['', (name, link) => `${name}${link}`],
   'commas without quotes': ['', (name, link) => `${name},${link}`],
   'the link first': ['', (name, link) => `${link},${name}`],
   'quoted cells': ['"name","link"\n', (name, link) => `"${name}","${link}"`],
@@ -45,36 +59,14 @@ const FORMS: Readonly<
     '学号\t姓名\t作业链接\t备注\n',
     (name, link, i) => `202700${i}\t${name}\t${link}\t补交`,
   ],
-  'a form without its header': [
-    '',
-    (name, link, i) => `1/5/2027 10:3${i}:00 AM,s${i}@x.example,${name},"${link}",7`,
-  ],
   'a cell with several lines': [
     'Student ID,Student Name,Comment\n',
     (name, link, i) => `s${i},${name},"Hello,\nsee ""${link}"" please"`,
-  ],
-  'a chat': ['', (name, link) => `[10:32] ${name}: here is mine ${link}, thanks!\n[10:33] ${name}: see you`],
-  'an exported chat': ['', (name, link) => `1/5/27, 10:32 PM - ${name}: ${link}`],
-  'a chat with headings': ['', (name, link) => `${name} 2027/1/5 10:32:05\n老师好\n做完了${link}\n`],
-  'a chat with times below the names': ['', (name, link) => `${name}\n  2:00 PM\nHi\n2:01\nSorry! ${link}`],
-  'a chat with dates below the names': ['', (name, link) => `${name}\n2027年01月05日 14:00\n做完了${link}\n`],
-  'a chat without times': ['', (name, link) => `${name}:\nHi professor\nSorry! ${link}\n`],
-  'mail with dates below the names': [
-    '',
-    (name, link) =>
-      `${name} <s@x.example>\nJan 5, 2027, 2:00 PM (1 day ago)\nto me\n\n${link}\n\nOn Mon, Jan 4, 2027 at 9:00 AM Jo wrote:`,
   ],
   'a table whose title has a time': [
     'Exported 2027-01-05 10:32\nName,Link\n',
     (name, link) => `${name},${link}`,
   ],
-  'links with a label in angle brackets': ['', (name, link) => `${name}: <${link}|my run>`],
-  mail: [
-    '',
-    (name, link) =>
-      `From: ${name} <s@x.example>\nDate: 5 Jan 2027 10:32\nSubject: Raft\n\nHi,\nsee <${link}>.\n\n${name}\nhttps://x.example/me`,
-  ],
-  'wrapped mail': ['', (name, link) => `From: "${name}" <s@x.example>\n\n${wrap(link)}\nThanks`],
   'mail with redirects': [
     '',
     (name, link) => `${name} https://safe.example/?url=${encodeURIComponent(link)}&data=05`,
@@ -84,146 +76,125 @@ const FORMS: Readonly<
 
 test.each(Object.entries(FORMS))('a class is read from %s', async (_, [top, format]) => {
   const text = top + CLASS.map(({ name, link }, i) => format(name, link, i)).join('\n')
-  expect((await parse(text)).entries.map(({ name, link, fault }) => ({ name, link, fault }))).toEqual(
-    CLASS.map((student) => ({ ...student, fault: null })),
-  )
+  expect((await parse(text)).entries).toMatchObject(CLASS.map(({ name, link }) => ({ labels: [name], link })))
 })
 
 test.each([
-  ['Ada A Bo B', ['Ada', 'Bo']],
-  ['A Ada B Bo', ['Ada', 'Bo']],
-  ['Ada,A,Bo,B', ['Ada', 'Bo']],
-  ['Ada A,B', ['Ada', 'Ada']],
-  ['Ada A Bo A', ['Ada', 'Bo']],
-  ['Last name,First name,Link\nLovelace,Ada,A', ['Lovelace Ada']],
-  ['"Lovelace, Ada",A', ['Lovelace, Ada']],
-  ['2027001\tA', ['2027001']],
-  ['"Ada,A\nBo,B', ['Ada', 'Bo']],
-])('every link of %j becomes an entry', async (text, names) => {
-  const { entries } = await parse(text.replaceAll(/\b[AB]\b/g, (letter) => linkOf(letter === 'A' ? 1 : 2)))
-  expect(entries.map(({ name }) => name)).toEqual(names)
+  ['Ada LINK Bo LINK', ['Ada', 'Bo']],
+  ['LINK Ada LINK Bo', ['Ada', 'Bo']],
+  ['Ada,LINK,Bo,LINK', ['Ada', 'Bo']],
+  ['Ada LINK,LINK', ['Ada', 'Ada']],
+  ['Ada L. LINK', ['Ada L.']],
+  ['Jo (TA) (LINK)', ['Jo (TA)']],
+  ["Ala' LINK\nAla',LINK", ["Ala'", "Ala'"]],
+  ['"Lovelace, Ada",LINK', ['Lovelace, Ada']],
+  ['2027001\tLINK', ['2027001']],
+  ['hw-solved LINK\nAnna Link LINK', ['hw-solved', 'Anna Link']],
+  ['[10:32] Ada: see LINK, thanks!', ['[10:32] Ada: see thanks!']],
+  ['张三LINK谢谢', ['张三 谢谢']],
+  ['From: Ada <a@x.example>\nAda\nLINK', ['']],
+  ['Hi, my name is Ada\nHere, LINK\nBye, all', ['Here']],
+  ['Ada file:///C:/作业/index.html#exercise=a\nBo x.example/raft/#exercise=b', ['Ada', 'Bo']],
+  ['Ada LINK\nhttps://x.example/sheet#gid=0 #general', ['Ada']],
+  ['Ada SAME\n> Ada SAME\nSAME', ['Ada']],
+  ['Ada SAME\nBo SAME', ['Ada / Bo']],
+])('the rest of its line labels a link: %j', async (text, labels) => {
+  expect(await listLabels(text)).toEqual(labels)
 })
 
 test.each([
-  ['Name,Link\nAda,\nZoe,no submission\nBob,LINK', ['Ada: no-link', 'Zoe: no-link', 'Bob']],
-  ['Zoe,no submission\nBob,LINK', ['Zoe: no-link', 'Bob']],
-  ['2021001,Ada,\n2021002,Bob,LINK', ['Ada: no-link', 'Bob']],
-  ['2021001 Ada\n2021002 Bob LINK', ['2021001 Ada: no-link', '2021002 Bob']],
   [
-    'Ada 2027-01-05 LINK\nCy 2027-01-05\nBob 2027-01-05 LINK\nDi',
-    ['Ada', 'Cy: no-link', 'Bob', 'Di: no-link'],
+    'Name,Link\nAda,\nZoe,no submission\nBob,LINK\nCy',
+    ['Ada: no link', 'Zoe: no link', 'Bob', 'Cy: no link'],
   ],
-  ['姓名：张三 链接：LINK\n姓名：李四，链接：LINK', ['张三', '李四']],
-  ['Name: Ada Lovelace, link: LINK', ['Ada Lovelace']],
-  ['Name: Ada\nLink: LINK', ['Ada']],
-  ['Group 1: Ada LINK', ['Group 1: Ada']],
-  ['Name,Link,Comment\nAda,LINK,"oops\nBob,LINK,ok\nCy,LINK,ok', ['Ada', 'Bob', 'Cy']],
-  ['Name,Link,Comment\nAda,LINK,"oops\nBob,,"ok"\nCy,LINK,ok"', ['Ada', 'Bob: no-link', 'Cy']],
-  ['ada@x.edu,LINK', ['ada@x.edu']],
-  ['2021-01-001 LINK', ['2021-01-001']],
-  ['Bob  10:33 AM\nsee you at 11:00\nLINK', ['Bob']],
-  ['Bob  10:33 AM\nLINK\nsorry, fixed LINK', ['Bob', 'Bob: sorry, fixed']],
-  ['Bob  10:33 AM\nOops\n10:34\nLINK', ['Bob']],
-  ['Bob  10:33 AM\nLINK\n10:34\nLINK\nBob LINK\nBY-Bob', ['Bob', 'Bob: unknown-owner', 'Bob', 'Bob']],
-  ['Ada:\nLINK\nBob: LINK\nCy\nDi:\nLINK', ['Ada', 'Bob', 'Cy: no-link', 'Di']],
-  ['Ada LINK\nCy\n2027-01-05 10:32\nDi LINK', ['Ada', 'Cy: no-link', '2027-01-05 10:32: no-link', 'Di']],
-  ['2027-01-05 10:32 Ada <a@x.example>\nLINK\n2027-01-05 10:33 Bob\nhi', ['Ada', 'Bob: no-link']],
-  ['Ada <a@x.example>\nTuesday\nLINK\nBob <b@x.example>\nAttachments\n14:05\nLINK', ['Ada', 'Bob']],
-  ['From: Ada\nLINK\n2027-01-05 10:33:05 Bob\nLINK', ['Ada', 'Bob']],
-  ['From: Ada <a@x.example>\nLINK\nFrom: Ada <A@x.example>\nHi\nFrom: Ada\nHi', ['Ada']],
-  ['From: Bob\nI was sick\nFrom: Ada\nName,Link\nAda,LINK', ['Bob: no-link', 'Ada']],
-  ['Ada <a@x.example> LINK\nBob <b@x.example>\nCy <c@x.example> LINK', ['Ada', 'Bob: no-link', 'Cy']],
-  ['Name,Link,Note\nAda,LINK,"Hi\nFrom: Tom"\nBob,LINK,\nCy,,', ['Ada', 'Bob', 'Cy: no-link']],
-  ['Ada <a@x.example>\n10:32 AM\nSick\nBob 7 <b@x.example>\n10:33 AM\nLINK', ['Ada: no-link', 'Bob 7']],
-  ['Ada <a@x.example>\n10:32 AM\nto me\nSick\nBob\n10:33 AM\nLINK', ['Ada: no-link', 'Bob']],
-  ['Ada:\nLINK\n\nBob:\nI was sick\nCy:\nLINK', ['Ada', 'Bob: no-link', 'Cy']],
-  ['Ada\n10:32\nLINK\nBob\n10:33\nLINK', ['Ada', 'Bob']],
-  ['[10:32] Cy: late\nBob\n10:33 AM\nLINK', ['Cy: no-link', 'Bob']],
-  ['[10:32] Tom: Ada LINK Bob LINK', ['Tom: Ada', 'Tom: Bob']],
-  ['[10:32] Tom: all\nAda BY-Tom\nBob BY-Bob', ['Tom: Ada', 'Bob']],
-  ['From: TA Tom\nAda: LINK\nBob: LINK\nAda: LINK', ['TA Tom: Ada', 'TA Tom: Bob', 'TA Tom: Ada']],
-  ['From: TA Tom\nAda: BY-Ada\nBob: BY-Bob', ['Ada', 'Bob']],
-  ['From: Ada\nFirst try: BY-Ada\nSecond try: BY-Ada', ['Ada', 'Ada']],
-  ['From: Ada\n10:30 works for me\nLINK', ['Ada']],
-  ['From: Wei <a@x.example>\nLINK\nFrom: Wei <b@x.example>\nI was sick.', ['Wei', 'Wei: no-link']],
-  ['[10:32] Cy: LINK\nAda BY-Ada\nBob LINK', ['Cy', 'Ada', 'Cy: Bob']],
-  ['Exported 10:32\nName,Link\nAl,\nAda,LINK\nCy,', ['Al: no-link', 'Ada', 'Cy: no-link']],
-  ['Name,Link,Note\nAda,LINK,"Hi,\nsent 10:32 again"\nCy,,', ['Ada', 'Cy: no-link']],
-  ['Late:\nAda LINK\nBob LINK\nCy', ['Late: no-link', 'Ada', 'Bob', 'Cy: no-link']],
+  ['Name,Link\nAda,\nBo,', ['Ada: no link', 'Bo: no link']],
+  ['Last name,First name,Link\nLovelace,Ada,LINK', ['Lovelace Ada']],
+  ['Course name,Raft\nLink,Name\nLINK,Ada', ['Ada']],
   [
-    'From: TA Tom\nSubject: Hi\nAda: BY-Ada\nCy:\nBob: BY-Bob\nDi:',
-    ['Ada', 'TA Tom: Cy: no-link', 'Bob', 'TA Tom: Di: no-link'],
+    'Name,Link,Note\nAl,,my name is Al\nAda,LINK,\nBo,,forgot my name\nCy,LINK,',
+    ['Al: no link', 'Ada', 'Bo: no link', 'Cy'],
   ],
-  ['From: Cy\nLINK\nFrom: TA Tom\nAda: LINK\nBob: LINK', ['Cy', 'TA Tom: Ada', 'TA Tom: Bob']],
-  ['From: TA Tom\nAda\nBY-Ada\nBob\nBY-Bob\nBest, Tom', ['Ada', 'Bob']],
-  ['From: Ada\nDone: LINK\nFrom: Bob\nI was sick.', ['Ada', 'Bob: no-link']],
-  ['[10:31] Cy: hi\n[10:32] Ada: hi\n[10:33] Ada: LINK\n[10:34] Cy: sorry', ['Cy: no-link', 'Ada']],
-  ['Ada 10:32 LINK\nCy 10:33\nBob 10:34 LINK', ['Ada', 'Cy: no-link', 'Bob']],
-  ['Ada LINK\nFrom: Bob\nLINK\n[10:32] Cy: LINK', ['Ada', 'Bob', 'Cy']],
-  ['Homework 3\nAda\nLINK\nBob\nLINK', ['Ada', 'Bob']],
-  ['Ada\nLINK\nCy\nBob\nLINK', ['Ada', 'Cy: no-link', 'Bob']],
-  ['Ada file:///C:/raft/index.html#exercise=a\nBob LINK', ['Ada', 'Bob']],
-  ['Homework exercise=a\nBob LINK', ['Homework exercise=a: no-link', 'Bob']],
-])('no student of %j is dropped or misnamed', async (text, names) => {
-  const { entries } = await parse(
-    text.replaceAll('LINK', linkOf(1)).replaceAll(/BY-(\w+)/g, (_, name) => linkOf(1, `&by=${name}`)),
-  )
-  expect(entries.map(({ name, fault }) => (fault === null ? name : `${name}: ${fault}`))).toEqual(names)
+  ['Name,Link,Note\nAda,LINK\nBo Nameth,sick\nCy,LINK', ['Ada', 'Bo Nameth: no link', 'Cy']],
+  ['Name,Link with your name\nAda,LINK\nBo,sick', ['Ada', 'Bo: no link']],
+  ['Name,Link\n\nAda,LINK\n\nBo,\n\nName,Link\nCy,LINK', ['Ada', 'Bo: no link', 'Cy']],
+  ['Name,Link\nAda,LINK\nName,Link\nCy,LINK', ['Ada', 'Cy']],
+  ['Name,Link\nAda,LINK\nID;Link;Name\n7;LINK;Cy', ['Ada', 'Cy']],
+  ['Name,ID,Link\n,7,LINK', ['7']],
+  ['Name,Link,Note\nAda,LINK,"oops\nBob,LINK,ok\nCy,LINK,ok', ['Ada', 'Bob', 'Cy']],
+  ['Name,Link,Note\nAda,LINK,"oops\nBob,,"ok"\nCy,LINK,ok"', ['Ada', 'Bob: no link', 'Cy']],
+  ['Name,Link,Note\nAda,LINK,"oops\nBob,LINK,ok"\nCy,,', ['Ada', 'Bob', 'Cy: no link']],
+  ['Name,Link,Note\nAda,LINK,"Hi,\nFrom: Tom"\nCy,,', ['Ada', 'Cy: no link']],
+  ['"Your name\n(in full)",Link\nAda,LINK\nCy,', ['Ada', 'Cy: no link']],
+  ['Name,Link\nAda,SAME\nBo,SAME', ['Ada / Bo']],
+])('the name columns label a link, and a student without one has an entry: %j', async (text, labels) => {
+  expect(await listLabels(text)).toEqual(labels)
 })
 
 const SOURCES = [
-  'Time,Name,Link\n1/5/2027 10:00,Ada,LINK',
-  'Link;Group;Name\nLINK;B;Bob',
-  '[10:32] Cy: done, see LINK',
-  'From: Di <d@x.example>\nDate: 5 Jan 2027 10:32\n\nHi,\nLINK',
+  ['Time,Name,Link\n1/5/2027 10:00,Ada,LINK\n1/5/2027 10:01,Al,', 'Ada', 'Al: no link'],
+  ['Link;Group;Name\nLINK;B;Bob', 'Bob'],
+  ['[10:31] Cy: hi\n[10:32] Cy: done, see LINK', '[10:32] Cy: done, see'],
+  ['From: Di <d@x.example>\n\nHi,\nLINK', ''],
 ]
 
 test('spreadsheets, a chat and mail can be joined in any order', () =>
   fc.assert(
-    fc.property(fc.shuffledSubarray([...SOURCES.keys()]), async (order) => {
-      const { entries } = await parse(
-        order
-          .map((i) => SOURCES[i])
-          .join('\n')
-          .replaceAll('LINK', linkOf(1)),
+    fc.property(fc.shuffledSubarray(SOURCES), async (sources) => {
+      expect(await listLabels(sources.map(([text]) => text).join('\n\n'))).toEqual(
+        sources.flatMap(([, ...labels]) => labels),
       )
-      expect(entries.map(({ name }) => name)).toEqual(order.map((i) => ['Ada', 'Bob', 'Cy', 'Di'][i]))
     }),
   ))
 
-test('a remark does not replace the name in the link', async () => {
-  expect((await parse(`Here is my solution: ${linkOf(1, '&by=Ada')}`)).entries).toMatchObject([
-    { name: 'Ada' },
-  ])
+test('any name stays inside its link, in which no chat or spreadsheet finds punctuation to act on', () =>
+  fc.assert(
+    fc.property(
+      fc.string({ unit: fc.constantFrom(...'a 李\'"()[]<>.,;:!?*_~@=&#+/-'.split('')), minLength: 1 }),
+      async (by) => {
+        const link = withHashParams(linkOf(1, '&by='), { by })
+        expect(link).toMatch(/&by=[a-zA-Z\d%]+&/)
+        expect((await parse(`Name,Link\nAda,(${link}).`)).entries).toMatchObject([{ link }])
+      },
+    ),
+  ))
+
+test.each(["Ala'%20Haddad", 'Li,%20Bo!', 'Ada Lovelace', '张三'])(
+  'the name %s, as an earlier release or a browser wrote it, does not end its link',
+  async (by) => {
+    const link = linkOf(1, `&by=${by}`)
+    expect((await parse(`Ada ${link}.`)).entries).toMatchObject([{ labels: ['Ada'], link }])
+  },
+)
+
+test('links are identical whatever their site and their escaping, also across files', async () => {
+  const link = linkOf(1)
+  const [site, hash = ''] = link.split('#')
+  const list = await parseClassList(
+    link,
+    `#${hash}`,
+    link.replaceAll('&', '&amp;'),
+    `${site}#${encodeURIComponent(hash)}`,
+  )
+  expect(list).toMatchObject({ value: { entries: [{ link }] } })
 })
 
 test.each([`${linkOf(1)}%5F`, '#exercise=a&expect=n3,2,15,solved', linkOf(1).replaceAll('&', '&amp;')])(
   'a link is found whole: %#',
   async (link) => {
     for (const text of [`Ada (${link}).`, `"${link}","Ada"`, `${link},Ada`])
-      expect((await parse(text)).entries).toMatchObject([{ name: 'Ada', link }])
+      expect((await parse(text)).entries).toMatchObject([{ labels: ['Ada'], link }])
   },
 )
 
-test('a student without a link gets an entry, and a title or a header is reported', async () => {
-  expect(await parse(`Week 3\nName,Link\nCy,\nAda,${linkOf(1)}\nBo,sick`)).toMatchObject({
-    entries: [
-      { line: 3, name: 'Cy', fault: 'no-link' },
-      { line: 4, name: 'Ada', fault: null },
-      { line: 5, name: 'Bo', fault: 'no-link' },
-    ],
+test('every other line is reported', async () => {
+  expect(await parse(`Week 3\nName,Link\nCy,\nAda,${linkOf(1)}\n\nBo was sick`)).toMatchObject({
+    entries: [{ line: 3 }, { line: 4 }],
     skipped: [
       { line: 1, text: 'Week 3' },
       { line: 2, text: 'Name,Link' },
+      { line: 6, text: 'Bo was sick' },
     ],
   })
-  expect((await parse(`Cy\nAda ${linkOf(1)}`)).entries).toMatchObject([{ name: 'Cy', fault: 'no-link' }, {}])
-})
-
-test('a link whose recording is split off is not graded as an empty run', async () => {
-  expect((await parse(`Ada ${linkOf(1, '&by=Ada Lovelace')}`)).entries).toMatchObject([
-    { fault: 'split-link' },
-  ])
 })
 
 test('a link of a million characters is found', async () => {
@@ -256,7 +227,7 @@ test.each([
       `Content-Type: ${type}; charset=utf-8\nContent-Transfer-Encoding: ${encoding}\n\n${encode(link)}\n\n`,
   )
   const { entries } = await parse(messages.join(''))
-  expect(entries).toMatchObject(CLASS)
+  expect(entries).toMatchObject(CLASS.map(({ link }) => ({ link })))
   expect(entries[1]?.line).toBe(messages[0]?.split('\n').length)
 })
 
@@ -274,16 +245,4 @@ test('the joined sources of several mails are refused', async () => {
 test('a wrapped link is joined, whichever characters its name has', async () => {
   const link = linkOf(1, `&by=${'a'.repeat(60)}%20O'Brien!`)
   expect((await parse(`From: Sean\n${wrap(link)}`)).entries).toMatchObject([{ link }])
-})
-
-test('a reply that quotes the assignment has one row, and the assignment alone is still a row', async () => {
-  const assignment = 'https://x.example/#exercise=n3-leads'
-  const { entries, skipped } = await parse(
-    `From: Ada <a@x.example>\n\n${linkOf(1)}\n\n> ${assignment}\n\nFrom: Bob <b@x.example>\n\n${assignment}`,
-  )
-  expect(entries.map(({ name, link }) => [name, link])).toEqual([
-    ['Ada', linkOf(1)],
-    ['Bob', assignment],
-  ])
-  expect(skipped).toEqual([{ line: 5, text: `> ${assignment}` }])
 })

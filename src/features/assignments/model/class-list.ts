@@ -2,12 +2,9 @@
 import { parseHashParams } from '../../../base/hash-params.ts'
 import { err, ok, type Result } from '../../../base/result.ts'
 import { shorten } from '../../../base/text.ts'
-import { findMessages, type Message, type TablePart } from './class-messages.ts'
-import { findDelimiter, findHeader, findNameColumns, parseTable, splitAtHeaders } from './class-table.ts'
+import { findTableRows } from './class-table.ts'
 import { decodeMailSource, isMailSource, type SourceLine } from './mail-source.ts'
-import { cleanName, isAboutHomework, isSameName, nameLinks, readLabels } from './student-names.ts'
-import { maskLinks, textOf, type Row } from './submission-links.ts'
-import { LINK_HEADING } from './teacher-words.ts'
+import { maskLinks, PLACEHOLDER, type MaskedLine } from './submission-links.ts'
 
 export const CLASS_LIST_LIMITS = { megabytes: 20, lines: 100_000, rows: 5000 } as const
 export const MAX_CLASS_LIST_BYTES = CLASS_LIST_LIMITS.megabytes * 2 ** 20
@@ -15,200 +12,110 @@ export const MAX_CLASS_LIST_BYTES = CLASS_LIST_LIMITS.megabytes * 2 ** 20
 /** The limit that a list exceeds, or `broken-mail` for a mail's source that cannot be parsed. */
 export type ClassListRefusal = keyof typeof CLASS_LIST_LIMITS | 'broken-mail'
 
-/** A future row of the grades: a link, or a student without one. */
+/** A future row of the grades: a link, however often it occurs, or a spreadsheet's student without one. */
 export interface ClassListEntry {
-  /** Counts from 1. */
+  /** The line of its first occurrence. Counts from 1. */
   readonly line: number
-  /** The name that the list gives, or else the one in the link. May be empty. */
-  readonly name: string
+  /** Empty for a student without a link. */
   readonly link: string
-  /** Why it is not graded: the line has no link, the link's recording was split off from it, or nothing says whose link it is. */
-  readonly fault: 'no-link' | 'split-link' | 'unknown-owner' | null
+  /** The different labels of its occurrences, as written. */
+  readonly labels: readonly string[]
+  /** Whether a label is from a spreadsheet's name columns. The rest of a line may be any remark. */
+  readonly isLabelName: boolean
 }
 
 /** Every line with text is part of an entry, or else skipped. */
 export interface ClassList {
   readonly entries: readonly ClassListEntry[]
-  /** Titles, headers and a conversation's other lines. They have no submission, and must be shown to the teacher. */
+  /** The lines that have no link and are not a spreadsheet's student. They must be shown to the teacher. */
   readonly skipped: readonly SourceLine[]
 }
 
-/** An entry with the rows that it is made from: the one with its name, if that is another, and then its own. */
-interface FoundEntry extends Omit<ClassListEntry, 'line'> {
-  readonly rows: readonly Row[]
+const MAX_LABEL_LENGTH = 200
+const MAX_SKIPPED_LENGTH = 100
+const WORD = /[\p{L}\p{N}]/u
+/** The characters that set a label off from its link. */
+const SEPARATORS = ' ,;:|>–—-，；：、'
+const OPENERS = '([<"\'*`“（【「'
+const CLOSERS = ')]"\'*`”）】」.!?。！？'
+
+/** Parses the texts of one class, each of which may be a plain list, a spreadsheet, a chat, mail or a mix of them. */
+export async function parseClassList(
+  ...texts: readonly string[]
+): Promise<Result<ClassList, ClassListRefusal>> {
+  const lists: ClassList[] = []
+  for (const text of texts) {
+    const list = await parseText(text)
+    if (!list.ok) return list
+    lists.push(list.value)
+  }
+  return ok({
+    entries: mergeIdenticalLinks(lists.flatMap(({ entries }) => entries)),
+    skipped: lists.flatMap(({ skipped }) => skipped),
+  })
 }
 
-const MAX_SKIPPED_LENGTH = 100
-
-/** Parses a plain list, a spreadsheet, a chat or mail. */
-export async function parseClassList(text: string): Promise<Result<ClassList, ClassListRefusal>> {
+/** Returns an entry for each occurrence of a link. */
+async function parseText(text: string): Promise<Result<ClassList, ClassListRefusal>> {
   if (text.length > MAX_CLASS_LIST_BYTES) return err('megabytes')
   const written = text.split('\n', CLASS_LIST_LIMITS.lines + 1).map((one, i) => ({ line: i + 1, text: one }))
   if (written.length > CLASS_LIST_LIMITS.lines) return err('lines')
   const source = isMailSource(text) ? await decodeMailSource(text) : written
   if (source === null) return err('broken-mail')
   if (source.length > CLASS_LIST_LIMITS.lines) return err('lines')
-  const lines = maskLinks(
-    source.map((one) => one.text),
-    CLASS_LIST_LIMITS.rows,
-  )
+  const lines = maskLinks(source, CLASS_LIST_LIMITS.rows)
   if (lines === null) return err('rows')
-  const found = splitAtHeaders(lines).flatMap((section) => {
-    const messages = findMessages(section, findTableParts(section))
-    const listed = section.slice(0, section.length - messages.flatMap(({ rows }) => rows).length)
-    return [...readList(listed), ...readMessages(messages)]
+  const rows = new Map(findTableRows(lines).flatMap((row) => row.lines.map((one) => [one, row] as const)))
+  const entries = lines.flatMap((one): readonly ClassListEntry[] => {
+    const row = rows.get(one)
+    const name = tidyLabel(row?.name ?? '')
+    const isMissing = row?.lines[0] === one && row.lines.every(({ links }) => links.length === 0)
+    const labels = name === '' && (isMissing || one.links.length > 0) ? readLabels(one) : []
+    return (isMissing ? [''] : one.links).map((link, i) => ({
+      line: one.line,
+      link,
+      labels: [name || (labels[i] ?? '')].filter((label) => label !== ''),
+      isLabelName: name !== '',
+    }))
   })
-  if (found.length > CLASS_LIST_LIMITS.rows) return err('rows')
-  const used = new Set(found.flatMap(({ rows }) => rows.flatMap(({ indexes }) => indexes)))
-  const isSkipped = lines.map((line, i) => hasText(line) && !used.has(i))
-  return ok({
-    entries: found.map(({ rows, ...entry }) => ({
-      line: source[rows.at(-1)?.indexes[0] ?? 0]?.line ?? 0,
-      ...entry,
-    })),
-    skipped: source
-      .filter((_, i) => isSkipped[i])
-      .map((one) => ({ ...one, text: shorten(one.text.trim(), MAX_SKIPPED_LENGTH) })),
-  })
+  if (entries.length > CLASS_LIST_LIMITS.rows) return err('rows')
+  const skipped = lines
+    .filter((one) => one.links.length === 0 && !rows.has(one) && WORD.test(one.text))
+    .map((one) => ({ line: one.line, text: shorten(one.text.trim(), MAX_SKIPPED_LENGTH) }))
+  return ok({ entries, skipped })
 }
 
-function hasText(row: Row): boolean {
-  return row.links.length > 0 || /[\p{L}\p{N}]/u.test(textOf(row))
+/** Returns each link's label: the rest of its line. Several links share a line as in `Ada LINK Bo LINK`, or `LINK Ada LINK Bo`. */
+function readLabels({ text }: MaskedLine): readonly string[] {
+  const parts = text
+    .replaceAll(/\[([^[\]]*)\]\(\uFFFF\)/g, `$1 ${PLACEHOLDER}`)
+    .split(PLACEHOLDER)
+    .map((part, i, all) => trimLabel(part, i > 0, i < all.length - 1))
+  const labels = parts[0] === '' ? parts.slice(1) : [...parts.slice(0, -2), parts.slice(-2).join(' ').trim()]
+  return labels.map((label) => label || (labels.find((other) => other !== '') ?? ''))
 }
 
-/** Returns the lines of a table that begin no row below its header, by index. Empty if there is no header. */
-function findTableParts(lines: readonly Row[]): ReadonlyMap<number, TablePart> {
-  const delimiter = findDelimiter(lines)
-  const rows = delimiter === null ? [] : parseTable(lines, delimiter)
-  const firstLink = rows.findIndex(({ links }) => links.length > 0)
-  const header = findHeader(rows.slice(0, Math.max(0, firstLink)))
-  const parts = rows.flatMap(({ indexes }, i): readonly (readonly [number, TablePart])[] =>
-    i <= header
-      ? indexes.map((index) => [index, 'header'])
-      : indexes.slice(1).map((index) => [index, 'cell']),
-  )
-  return new Map(header < 0 ? [] : parts)
+/** Removes the brackets and quotes of the links before and after a text, and then the separators at its ends. */
+function trimLabel(text: string, isAfterLink: boolean, isBeforeLink: boolean): string {
+  const letters = text.replaceAll(/\s/g, ' ').split('')
+  const from = letters.findIndex((letter) => !(SEPARATORS + (isAfterLink ? CLOSERS : '')).includes(letter))
+  const end = letters.findLastIndex((letter) => !isBeforeLink || !OPENERS.includes(letter))
+  const to = letters.findLastIndex((letter, i) => i <= end && !SEPARATORS.includes(letter))
+  const label = tidyLabel(text.slice(from, to + 1))
+  // The quotes of a cell are not part of it.
+  return WORD.test(label) ? label.replace(/^"([^"]*)"?$|^([^"]*)"$/, '$1$2') : ''
 }
 
-/** Returns an entry for each link, and for each other row that is not a title, a header or the name above a link. */
-function readList(lines: readonly Row[]): readonly FoundEntry[] {
-  const delimiter = findDelimiter(lines)
-  const rows = (delimiter === null ? lines : parseTable(lines, delimiter)).filter(hasText)
-  const firstLink = rows.findIndex(({ links }) => links.length > 0)
-  const top = firstLink < 0 ? rows : rows.slice(0, firstLink)
-  const header = findHeader(top)
-  const columns = findNameColumns(top[header]?.cells ?? []) ?? []
-  const isNameAbove = (i: number): boolean => delimiter === null && namesNextRow(rows[i], rows[i + 1])
-  return rows.flatMap((row, i): readonly FoundEntry[] => {
-    if (row.links.length > 0) {
-      const above = isNameAbove(i - 1) ? rows.slice(i - 1, i) : []
-      return readLinks(row, rows[i + 1], columns).map((entry) =>
-        above[0] === undefined ? entry : { ...entry, name: labelOf(above[0]), rows: [...above, row] },
-      )
-    }
-    const isHeading = header >= 0 ? i <= header : i < top.length && isTitle(row)
-    if (isHeading || isNameAbove(i)) return []
-    return [{ name: readLabels(row, columns)[0] ?? '', link: '', fault: 'no-link', rows: [row] }]
-  })
+function tidyLabel(text: string): string {
+  return shorten(text.replaceAll(/\s+/g, ' ').trim(), MAX_LABEL_LENGTH).normalize('NFC')
 }
 
-function readLinks(row: Row, next: Row | undefined, columns: readonly number[]): readonly FoundEntry[] {
-  const names = nameLinks(row, columns)
-  const isContinued = [row, next].some((one) => one !== undefined && textOf(one).includes('&r='))
-  return row.links.flatMap((link, i): readonly FoundEntry[] => {
-    // Markdown and mail repeat a link as its own label.
-    if (link === row.links[i - 1] && names[i] === names[i - 1]) return []
-    const isSplit = isContinued && !parseHashParams(link).has('r')
-    return [{ name: names[i] ?? '', link, fault: isSplit ? 'split-link' : null, rows: [row] }]
-  })
-}
-
-/** Returns whether a line is a name, and the next one a link without a name of its own. */
-function namesNextRow(row: Row | undefined, next: Row | undefined): boolean {
-  if (row?.links.length !== 0 || next === undefined || next.links.length === 0) return false
-  return (labelOf(next) === '' || LINK_HEADING.test(labelOf(next))) && !isAboutHomework(labelOf(row))
-}
-
-/** Returns whether a row is known to be a title. Any other may be a student's, also one with the rest of a link. */
-function isTitle(row: Row): boolean {
-  const text = textOf(row)
-  return (
-    row.cells.filter((cell) => cell.trim() !== '').length === 1 &&
-    isAboutHomework(text) &&
-    !text.includes('=')
-  )
-}
-
-function labelOf(row: Row): string {
-  return readLabels(row, [])[0] ?? ''
-}
-
-/** Returns an entry for each submission, and one for each sender who has sent none. */
-function readMessages(messages: readonly Message[]): readonly FoundEntry[] {
-  const read = messages.map(readMessage)
-  /** The addresses of the senders that have an entry, by name. */
-  const listed = new Map<string, Set<string>>()
-  const list = ({ sender, address }: Message): void =>
-    void listed.set(sender, (listed.get(sender) ?? new Set<string>()).add(address))
-  const isListed = ({ sender, address }: Message): boolean => {
-    const known = listed.get(sender)
-    return known !== undefined && (address === '' || known.has('') || known.has(address))
-  }
-  for (const [i, message] of messages.entries()) if (read[i]?.some(isSubmission)) list(message)
-  return messages.flatMap((message, i): readonly FoundEntry[] => {
-    const entries = read[i] ?? []
-    if (isListed(message)) return entries.filter((entry) => isSubmission(entry) || entry.fault === 'no-link')
-    list(message)
-    return [
-      entries[0] ?? { name: message.sender, link: '', fault: 'no-link', rows: message.rows.slice(0, 1) },
-    ]
-  })
-}
-
-/**
- * Attributes a message's only submission to its sender. Further ones may be a list of others' work, or follow a heading that
- * was not recognized. So each keeps its label, and one with neither a label nor a name inside is not graded.
- */
-function readMessage({ sender, rows }: Message): readonly FoundEntry[] {
-  const [heading, body] = [rows.slice(0, 1), rows.slice(1)]
-  const signatureOf = ({ link }: FoundEntry): string => parseHashParams(link).get('by') ?? ''
-  const all = rows
-    .flatMap((row, i) => readLinks(row, rows[i + 1], []))
-    .map((entry) => ({ ...entry, name: sender, rows: [...heading, ...entry.rows] }))
-  const submissions = all.filter(isSubmission)
-  if (submissions.length < 2 || submissions.every((one) => isSameName(sender, signatureOf(one)))) return all
-
-  const isName = (label: string): boolean => cleanName(label) !== '' && !isAboutHomework(label)
-  const inHeading = heading.flatMap((row) => readLinks(row, body[0], []))
-  const listed = [...inHeading, ...readList(body)]
-  const [first, last] = [listed.findIndex(isSubmission), listed.findLastIndex(isSubmission)]
-  const isList =
-    new Set(
-      listed
-        .filter(isSubmission)
-        .map(({ name }) => name)
-        .filter(isName),
-    ).size > 1
-  // Around a list are a greeting and a signature, but `Cy:` or a table's `Cy,,` is a student without a link.
-  const isStudent = ({ name, rows: [row] }: FoundEntry, i: number): boolean =>
-    isList &&
-    isName(name) &&
-    ((i > first && i < last) || row?.cells.length !== 1 || /[:：]$/.test(textOf(row).trimEnd()))
-  const attribute = (entry: FoundEntry, i: number): FoundEntry | readonly [] => {
-    const { name, link, fault } = entry
-    if (link === '' && !isStudent(entry, i)) return []
-    if (isSameName(name, sender)) return { ...entry, name: sender }
-    if (name.startsWith(`${sender}: `)) return entry
-    if (isName(name))
-      return isSameName(name, signatureOf(entry)) ? entry : { ...entry, name: `${sender}: ${name}` }
-    const isKnown = i === first || signatureOf(entry) !== '' || !isSubmission(entry)
-    return { ...entry, name: sender, fault: fault ?? (isKnown ? null : 'unknown-owner') }
-  }
-  return listed.flatMap(attribute)
-}
-
-/** Returns whether an entry has a run or the remains of one, unlike a link to the assignment itself. */
-function isSubmission({ link, fault }: FoundEntry): boolean {
-  const keys = parseHashParams(link)
-  return fault === 'split-link' || keys.has('r') || keys.has('inputs')
+/** Merges the entries whose links have the same parameters, whichever site they point to and however they were escaped. */
+function mergeIdenticalLinks(entries: readonly ClassListEntry[]): readonly ClassListEntry[] {
+  const groups = Map.groupBy(entries, ({ link }, i) => (link === '' ? i : String(parseHashParams(link))))
+  return [...groups.values()].map((same) => ({
+    ...(same[0] as ClassListEntry),
+    labels: [...new Set(same.flatMap(({ labels }) => labels))],
+    isLabelName: same.some(({ isLabelName }) => isLabelName),
+  }))
 }

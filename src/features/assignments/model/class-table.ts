@@ -1,87 +1,138 @@
-/** Reads a class list that comes from a spreadsheet. */
+/** Finds the spreadsheets in a class list, by their header rows. */
 import { dsvFormat } from 'd3-dsv'
 
-import { cleanName } from './student-names.ts'
-import { PLACEHOLDER, textOf, type Row } from './submission-links.ts'
-import { LINK_HEADING, NAME_HEADING } from './teacher-words.ts'
+import { PLACEHOLDER, type MaskedLine } from './submission-links.ts'
 
-const DELIMITERS = ['\t', ';', ',', '|']
-const MAX_HEADINGS = 200
+const NAME_HEADING = /name|姓名/i
+const FORMATS = ['\t', ';', ',', '|'].map((delimiter) => dsvFormat(delimiter))
 
-/** Splits a text before each header that follows a link, as where several files are joined. */
-export function splitAtHeaders(lines: readonly Row[]): readonly (readonly Row[])[] {
-  const sections: Row[][] = [[]]
-  let hasLink = false
-  for (const line of lines) {
-    if (hasLink && line.links.length === 0 && DELIMITERS.some((delimiter) => isHeader(line, delimiter))) {
-      sections.push([])
-      hasLink = false
-    }
-    hasLink ||= line.links.length > 0
-    sections.at(-1)?.push(line)
-  }
-  return sections
+/** A spreadsheet's row, which has several lines if a quoted cell does. */
+export interface TableRow {
+  readonly lines: readonly MaskedLine[]
+  /** The cells in the name columns, joined with spaces. */
+  readonly name: string
 }
 
-function isHeader(line: Row, delimiter: string): boolean {
-  const cells = textOf(line).split(delimiter, MAX_HEADINGS)
-  return cells.length > 1 && (findNameColumns(cells)?.length ?? 0) > 0
+interface Header {
+  /** Its index among the records. */
+  readonly index: number
+  readonly format: (typeof FORMATS)[number]
+  readonly cells: readonly string[]
+  readonly nameColumns: readonly number[]
 }
 
-/** Returns the delimiter next to most links, or that of a header row. Null if the text is not a table. */
-export function findDelimiter(lines: readonly Row[]): string | null {
-  const linked = lines.flatMap(({ cells, links }) => (links.length > 0 ? cells : []))
-  const neighbors = linked.map((text) => {
-    const [before = '', after = ''] = text.replaceAll(/["<>]/g, '').split(PLACEHOLDER)
-    // After a link, a comma and a space continue a sentence.
-    return [before.replaceAll(' ', '').at(-1), /^ *(, |[^ ])/.exec(after)?.[1]]
-  })
-  const top = lines.slice(
-    0,
-    lines.findIndex(({ links }) => links.length > 0),
-  )
-  const isInHeader = (delimiter: string): boolean => top.some((line) => isHeader(line, delimiter))
-  const isBesideLinks = (delimiter: string): boolean =>
-    2 * neighbors.filter((pair) => pair.includes(delimiter)).length > linked.length
-  return DELIMITERS.find(isInHeader) ?? DELIMITERS.find(isBesideLinks) ?? null
-}
+/** The lines that would be one row in a spreadsheet. */
+type TextRecord = readonly MaskedLine[]
 
-/** Parses lines into a table's rows. A quote that is not properly closed ends with its line. */
-export function parseTable(lines: readonly Row[], delimiter: string): readonly Row[] {
-  const format = dsvFormat(delimiter)
-  const cell = `(?:"[^"]*(?:""[^"]*)*"|[^"\n${delimiter}]*)`
-  const wellFormed = new RegExp(`^${cell}(?:[${delimiter}]${cell})*$`)
-  const isOpen = lines.map((line) => textOf(line).split('"').length % 2 === 0)
-  const rows: Row[] = []
-  for (let first = 0; first < lines.length;) {
-    const quoted = isOpen[first] === true ? lines.slice(first, isOpen.indexOf(true, first + 1) + 1) : []
-    const isOneRow =
-      quoted.filter(({ links }) => links.length > 0).length < 2 &&
-      wellFormed.test(quoted.map(textOf).join('\n'))
-    const own = quoted.length > 0 && isOneRow ? quoted : lines.slice(first, first + 1)
-    const text = own.map(textOf).join('\n')
-    const closed = own.length === 1 && isOpen[first] === true ? text.replace(/"(?=[^"]*$)/, '') : text
-    rows.push({
-      indexes: own.flatMap(({ indexes }) => indexes),
-      cells: format.parseRows(closed).flat(),
-      links: own.flatMap(({ links }) => links),
-    })
-    first += own.length
+/** Returns the rows with text below every header that has a name column. */
+export function findTableRows(lines: readonly MaskedLine[]): readonly TableRow[] {
+  const records = groupQuotedLines(lines)
+  const isWithoutLinks = !records.some(hasLink)
+  const rows: TableRow[] = []
+  let top = 0
+  for (const [i, record] of records.entries()) {
+    if (i < top || !(hasLink(record) || (isWithoutLinks && i === records.length - 1))) continue
+    const header = findHeader(records, top, i)
+    top = header === undefined ? i + 1 : findTableEnd(records, header, i)
+    if (header === undefined) continue
+    for (const one of records.slice(header.index + 1, top).filter(hasText))
+      rows.push({ lines: one, name: listNameCells(header, parseCells(one, header.format)).join(' ').trim() })
   }
   return rows
 }
 
-/** Returns the index of the first header that names the students' column, or else of any header, or else -1. */
-export function findHeader(top: readonly Row[]): number {
-  const headers = top.map(({ cells }) => findNameColumns(cells))
-  const named = headers.findIndex((columns) => columns !== null && columns.length > 0)
-  return named >= 0 ? named : headers.findIndex((columns) => columns !== null)
+/** Returns the header for the record `first` among those from `top` on. A title or a remark may say "name" too, but has fewer cells. */
+function findHeader(records: readonly TextRecord[], top: number, first: number): Header | undefined {
+  const record = records[first] ?? []
+  const countFilled = ({ cells }: Header): number => cells.filter((cell) => cell !== '').length
+  return FORMATS.flatMap((format) => {
+    const row = parseCells(record, format)
+    if (hasLink(record) && row.length < 2) return []
+    const linkColumn = row.findIndex((cell) => cell.includes(PLACEHOLDER))
+    return records
+      .slice(top, first)
+      .map((one, i) => ({ index: top + i, format, cells: parseHeadings(one, format) }))
+      .filter(({ cells }) => linkColumn < cells.length)
+      .map((header) => ({
+        ...header,
+        nameColumns: header.cells.flatMap((cell, i) =>
+          i !== linkColumn && NAME_HEADING.test(cell) ? [i] : [],
+        ),
+      }))
+      .filter(({ nameColumns }) => nameColumns.length > 0)
+  })
+    .toSorted((a, b) => countFilled(a) - countFilled(b) || a.index - b.index)
+    .at(-1)
 }
 
-/** Returns the columns that a header row labels as names, or null if the row is not a header. */
-export function findNameColumns(cells: readonly string[]): readonly number[] | null {
-  const headings = cells.map((cell) => cleanName(cell.replaceAll('_', ' ')))
-  const columns = headings.flatMap((heading, i) => (NAME_HEADING.test(heading) ? [i] : []))
-  const hasHeading = columns.length > 0 || headings.some((heading) => LINK_HEADING.test(heading))
-  return hasHeading && headings.filter((heading) => heading !== '').length > 1 ? columns : null
+/**
+ * Returns the index after a table's last row. A table ends at another header, at a link without cells around it, and at an
+ * empty line unless a full row follows.
+ */
+function findTableEnd(records: readonly TextRecord[], header: Header, first: number): number {
+  for (let i = first + 1; i < records.length; i++) {
+    const record = records[i] ?? []
+    if (!hasText(record)) continue
+    const cells = parseCells(record, header.format)
+    const isFull = cells.length === header.cells.length
+    const isAfterGap = records[i - 1]?.[0]?.text.trim() === ''
+    const isHeader =
+      FORMATS.some((format) => parseHeadings(record, format).length > 0) &&
+      (isAfterGap ||
+        cells.length < 2 ||
+        cells.length > header.cells.length ||
+        cells.every((cell) => header.cells.includes(cell)))
+    if (isHeader || (isAfterGap && !isFull) || (hasLink(record) && cells.length < 2)) return i
+  }
+  return records.length
+}
+
+/** Returns a record's cells if it can be a header, or else none. */
+function parseHeadings(record: TextRecord, format: Header['format']): readonly string[] {
+  if (hasLink(record) || !record.some(({ text }) => NAME_HEADING.test(text))) return []
+  const cells = parseCells(record, format)
+  return cells.filter((cell) => cell !== '').length > 1 ? cells : []
+}
+
+function listNameCells(header: Header, cells: readonly string[]): readonly string[] {
+  return cells.filter((cell, i) => header.nameColumns.includes(i) && !cell.includes(PLACEHOLDER))
+}
+
+function parseCells(record: TextRecord, format: Header['format']): readonly string[] {
+  const text = record.map((one) => one.text).join('\n')
+  // The parser would read on to the end of the row for a quote that is not closed.
+  const closed = hasOpenQuote(text) ? text.replaceAll('"', '') : text
+  return format
+    .parseRows(closed)
+    .flat()
+    .map((cell) => cell.trim())
+}
+
+/** Groups the lines of each quoted cell. A quote that does not open and close a cell, or that would take in another row's link, ends with its line. */
+function groupQuotedLines(lines: readonly MaskedLine[]): readonly TextRecord[] {
+  const isOpen = lines.map(({ text }) => hasOpenQuote(text))
+  const records: TextRecord[] = []
+  for (let first = 0; first < lines.length; first += records.at(-1)?.length ?? 1) {
+    const quoted = isOpen[first] === true ? lines.slice(first, isOpen.indexOf(true, first + 1) + 1) : []
+    const outside = quoted
+      .map(({ text }) => text)
+      .join('\n')
+      .replaceAll(/(?<![^\t;,|])"(?:[^"]|"")*"(?![^\t;,|])/g, '')
+    const isOneRow =
+      quoted.length > 0 && quoted.filter(({ links }) => links.length > 0).length < 2 && !/["\n]/.test(outside)
+    records.push(isOneRow ? quoted : lines.slice(first, first + 1))
+  }
+  return records
+}
+
+function hasOpenQuote(text: string): boolean {
+  return text.split('"').length % 2 === 0
+}
+
+function hasLink(record: TextRecord): boolean {
+  return record.some(({ links }) => links.length > 0)
+}
+
+function hasText(record: TextRecord): boolean {
+  return hasLink(record) || record.some(({ text }) => /[\p{L}\p{N}]/u.test(text))
 }

@@ -1,119 +1,113 @@
-/** Finds submission links in text from a spreadsheet, a chat or mail. */
-import { LinkifyIt } from 'linkify-it'
-
+/**
+ * Finds submission links in any text. A general link finder cannot tell where one ends, because a link may contain commas
+ * and apostrophes, and may touch Chinese text. Its own parameters can.
+ */
 import { parseHashParams } from '../../../base/hash-params.ts'
 import { decodeRecording } from '../../../model/recording/recording-link.ts'
+import type { SourceLine } from './mail-source.ts'
 
-/** A spreadsheet's row, or a line as a single cell. Each of its links is replaced with `PLACEHOLDER`. */
-export interface Row {
-  /** The indexes of its lines. */
-  readonly indexes: readonly number[]
-  readonly cells: readonly string[]
+/** Stands for a link in a line's text. It is a noncharacter. */
+export const PLACEHOLDER = '\uFFFF'
+
+/** A line in which each link is replaced with `PLACEHOLDER`, so that a link's commas are not read as delimiters. */
+export interface MaskedLine extends SourceLine {
   readonly links: readonly string[]
 }
 
-/** A noncharacter, which keeps a link's commas from being read as delimiters. */
-export const PLACEHOLDER = '\uFFFF'
+/** Matches the start of a link's hash, or a recording that has lost that start. */
+const LINK_START = /#(?=(?:v|exercise|story)(?:=|%3D))|&(?=r=[\w-]{20})/gi
 
-/** A link, and the range of its line that it takes. */
-interface FoundLink {
-  readonly link: string
-  readonly from: number
-  readonly to: number
-}
-
-/** The page opens no longer link. */
-const MAX_LINK_LENGTH = 2_000_000
-
-const linkify = new LinkifyIt({ fuzzyLink: true, fuzzyEmail: false, maxLength: MAX_LINK_LENGTH })
-// A bare hash, such as `#exercise=pre-vote`, is a link too. Neither it nor a file's URL has a host.
-for (const prefix of ['#', 'file:/'])
-  linkify.add(prefix, {
-    validate: (text, pos, { re }) => {
-      const path = re.get_path_validator()
-      path.lastIndex = pos - 1
-      return (path.exec(text)?.[0].length ?? 1) - 1
-    },
-  })
-
-/** Matches the parameters that can end a link, and the `&` that follows if they do not. */
-const LAST_PARAMETER =
-  /[#&;](?:(?:r|story|exercise|version|play)=[\w%-]+|expect=[^\s,]{1,80},\d+,\d+(?:,solved)?)(?=(&?))/g
-
-/** Returns a row for each line, which is empty for the rest of a wrapped link. Null if there are too many links. */
-export function maskLinks(source: readonly string[], maxLinks: number): readonly Row[] | null {
-  const rows: Row[] = []
-  let count = 0
-  while (rows.length < source.length) {
-    const text = separateLinks((source[rows.length] ?? '').replaceAll(/[\uFFFF\uFEFF\u200B]/g, ''))
-    const found = findLinks(text)
-    count += found.length
-    if (count > maxLinks) return null
-    const between = [...found, { from: text.length }].map(({ from }, i) =>
-      text.slice(found[i - 1]?.to ?? 0, from),
-    )
-    const last = found.at(-1)
-    // A line break can leave a link's punctuation outside of it.
-    const tail = between.at(-1)?.trim() ?? ''
-    const pieces = last === undefined ? [] : findWrappedPieces(last.link + tail, source, rows.length + 1)
-    const rest = pieces.length === 0 ? '' : tail + pieces.join('')
-    if (rest !== '') between[found.length] = ''
-    const links = found.map((one) => (one === last ? one.link + rest : one.link))
-    // The parser drops the character after a closing quote, so a placeholder must not be there.
-    rows.push({ indexes: [rows.length], cells: [between.join(` ${PLACEHOLDER} `)], links })
-    for (const _ of pieces) rows.push({ indexes: [rows.length], cells: [''], links: [] })
-  }
-  return rows
-}
-
-export function textOf({ cells }: Row): string {
-  return cells.join('')
-}
-
-/**
- * Puts spaces around the links of a line. A URL may contain commas and Chinese, so only its own parameters show where
- * one ends that touches other text. Also restores the `+` of a position that form decoding has turned into a space.
- */
-function separateLinks(line: string): string {
-  return line
-    .replaceAll(/([#&;]t=[\d.]+s) (?=\d+&)/g, '$1+')
-    .replaceAll(LAST_PARAMETER, (found, next) => (next === '&' ? found : `${found} `))
-    .replaceAll(/(?<!\/)(?:https?|file):\/\//gi, ' $&')
-}
-
-/** Returns the links of a line from `separateLinks` whose hash has parameters. Any other URL is ordinary text. */
-function findLinks(line: string): readonly FoundLink[] {
-  return (linkify.match(line) ?? []).flatMap(({ raw, index, lastIndex }) => {
-    const link = [raw, ...listRedirectTargets(raw)].find((one) => /#\w+(?:=|%3D)/i.test(one))
-    return link === undefined ? [] : [{ link, from: index, to: lastIndex }]
-  })
-}
-
-/** Returns the values of a URL's query, where Outlook's and Gmail's redirects keep the original link. */
-function listRedirectTargets(url: string): readonly string[] {
-  return [...new URLSearchParams(url.split('?', 2)[1]).values()]
-}
+/** Matches one parameter with the separator before it. The first alternative that fits applies. */
+const PARAMETER = new RegExp(
+  `[#&](?:amp;)*(?:${[
+    // Encoded data.
+    /(?:r|story|exercise)=[\w%-]*/,
+    // Some programs decode a name, or turn the `+` of a position into a space.
+    /(?:by=[^&#\t]{0,1000}|t=[\d.]+s \d+)(?=&(?:amp;)*\w+=)/,
+    /[\w.-]{1,64}=[^\s&#]{0,1000}(?=&(?:amp;)*[\w.-]{1,64}=)/,
+    // The last value leaves out the punctuation of its sentence. A hash may also be percent-encoded as a whole.
+    /[\w.-]{1,64}(?:=|%3D)(?:[\w%+-]|[.:'](?=[\w%])|,(?=\d|solved))*/,
+  ]
+    .map(({ source }) => source)
+    .join('|')})`,
+  'iy',
+)
 
 /** A mail program wraps no shorter line. */
 const MIN_WRAPPED_LENGTH = 50
+const MAX_ADDRESS_LENGTH = 2000
 
-/**
- * Returns the pieces that complete a link which a mail program has wrapped, one for each line from `next` on. There are
- * none unless they turn a link without a valid recording into one that has it.
- */
-function findWrappedPieces(link: string, lines: readonly string[], next: number): readonly string[] {
-  const pieces: string[] = []
-  do {
-    const [, piece] = /^[> ]*([\w%&=!'+,./:;@~-]+)>? *$/.exec(lines[next + pieces.length] ?? '') ?? []
-    if (piece === undefined) break
-    pieces.push(piece)
-  } while ((pieces.at(-1)?.length ?? 0) >= MIN_WRAPPED_LENGTH)
-  if (pieces.length === 0 || hasRecording(link)) return []
-  // A short last line may be the next word instead.
-  return [pieces.slice(0, -1), pieces].find((some) => hasRecording(link + some.join(''))) ?? []
+/** Masks the links of each line. A link that a mail program has wrapped is joined, in its first line. Null if there are too many. */
+export function maskLinks(lines: readonly SourceLine[], maxLinks: number): readonly MaskedLine[] | null {
+  const masked: MaskedLine[] = []
+  let count = 0
+  for (let i = 0; i < lines.length; i++) {
+    const { line, text } = lines[i] as SourceLine
+    const own = maskLine(text, maxLinks)
+    count += own.links.length
+    if (count > maxLinks) return null
+    const pieces = own.links.length === 0 ? [] : listWrappedPieces(lines, i + 1)
+    // A short last line may be the next word instead of the link's end.
+    const joined = (pieces.length === 0 || endsInRecording(own) ? [] : [pieces.slice(0, -1), pieces])
+      .map((some) => ({ taken: some.length, ...maskLine(text.trimEnd() + some.join(''), maxLinks) }))
+      .find((one) => one.links.length === own.links.length && endsInRecording(one))
+    masked.push({ line, text: (joined ?? own).text, links: (joined ?? own).links })
+    i += joined?.taken ?? 0
+  }
+  return masked
 }
 
-function hasRecording(link: string): boolean {
-  const recording = parseHashParams(link).get('r')
+function maskLine(written: string, maxLinks: number): Omit<MaskedLine, 'line'> {
+  const line = written
+    .replaceAll(/[\uFFFF\uFEFF\u200B]/g, '')
+    .replaceAll(/https?:\/\/[^\s<>"|,;()]+/gi, unwrapRedirect)
+  const links: string[] = []
+  let [text, done] = ['', 0]
+  for (const { index } of line.matchAll(LINK_START)) {
+    if (links.length > maxLinks) break
+    if (index < done) continue
+    const from = index - measureAddress(line.slice(Math.max(done, index - MAX_ADDRESS_LENGTH), index))
+    text += line.slice(done, from) + PLACEHOLDER
+    done = findHashEnd(line, index)
+    links.push(line.slice(from, done).replace(/([&;]t=[\d.]+s) /, '$1+'))
+  }
+  return { text: text + line.slice(done), links }
+}
+
+function findHashEnd(line: string, start: number): number {
+  let end = start
+  PARAMETER.lastIndex = start
+  while ((end === start || line[end] === '&') && PARAMETER.test(line)) end = PARAMETER.lastIndex
+  return end
+}
+
+/** Returns the length of the page's address at the end of a text. It is 0 before a bare hash, such as `#exercise=pre-vote`. */
+function measureAddress(text: string): number {
+  const word = text.split(/[\s<>"]/).at(-1) ?? ''
+  const scheme = [...word.matchAll(/https?:\/\/|file:\//gi)].at(-1)
+  if (scheme !== undefined) return word.length - scheme.index
+  const bare = word.split(/[^\w.:/~%-]/).at(-1) ?? ''
+  return bare.includes('/') ? bare.length : 0
+}
+
+/** Returns the link in a URL's query, where Outlook's and Gmail's redirects keep it, or else the URL. */
+function unwrapRedirect(url: string): string {
+  const [, query] = url.split('#', 1).join('').split('?', 2)
+  return [...new URLSearchParams(query).values()].find((value) => /#(?:v|exercise|story)=/.test(value)) ?? url
+}
+
+/** Returns the lines from `next` on that may continue a link, without their quotation marks. */
+function listWrappedPieces(lines: readonly SourceLine[], next: number): readonly string[] {
+  const pieces: string[] = []
+  for (;;) {
+    const piece = (lines[next + pieces.length]?.text ?? '').replace(/^[> ]+/, '').trimEnd()
+    if (piece === '' || piece.includes('#')) return pieces
+    pieces.push(piece)
+    if (piece.length < MIN_WRAPPED_LENGTH || piece.includes(' ')) return pieces
+  }
+}
+
+function endsInRecording({ links }: Pick<MaskedLine, 'links'>): boolean {
+  const recording = parseHashParams(links.at(-1) ?? '').get('r')
   return recording !== null && decodeRecording(recording).ok
 }

@@ -2,6 +2,7 @@ import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
 
 import { playStoryOrThrow } from '../../../../tests/support/play-story.ts'
+import { parseHashParams } from '../../../base/hash-params.ts'
 import { encodeRecording } from '../../../model/recording/recording-link.ts'
 import { main } from '../../../node/cli/main.ts'
 import { readGuide } from '../../../node/read-guide.ts'
@@ -54,49 +55,56 @@ test('a link without an exercise is reported and still gets a CSV row', async ()
   const { out, exit } = await grade('Bo #v=1&seed=4', '--csv')
   expect(exit).toBe(1)
   expect(out).toBe(
-    '\ufeffname,task,solved,seconds,actions,not counted because,same run as,task id,link,version,note\nBo,,false,,0,the link names no exercise,,,#v=1&seed=4,,\n',
+    '\ufeffname,task,solved,seconds,actions,not counted because,same run as,task id,link,version,note,status,label,line\nBo,,,,0,,,,#v=1&seed=4,,needs review: the link names no exercise,review,Bo,1\n',
   )
 })
 
+const TWO_LABELS = { status: 'review', review: ['two-labels'], solved: false, seconds: 0.1 }
+
 test.each([
-  ['cr.txt', ['Ada', 'Bob']],
-  ['one.txt', ['Ada', 'Bob']],
-  ['space.txt', ['Ada']],
-  ['punctuation.txt', ['Ada', 'Bob', 'Cy', '张三', 'Eve']],
-])('every student in the class list %s is graded', async (file, names) => {
+  ['cr.txt', 1, { ...TWO_LABELS, labels: ['Ada', 'Bob'] }],
+  ['one.txt', 1, { ...TWO_LABELS, labels: ['Ada', 'Bob'] }],
+  ['punctuation.txt', 1, { ...TWO_LABELS, labels: ['Ada', 'Bob', 'Cy', '张三', 'Eve'] }],
+  ['space.txt', 0, { who: 'Ada', solved: true }],
+  ['quote.txt', 1, { ...TWO_LABELS, labels: ['[10:32] Ada', '[10:35] Bo'] }],
+  ['copied.txt', 1, { status: 'review', review: ['two-labels'], who: 'Ada / Bo' }],
+  ['form.csv', 1, { ...TWO_LABELS, labels: ['ada@example.org Ada Lovelace', 'bo@example.org Bo Li'] }],
+  ['reply.mbox', 0, { who: '', line: 1, solved: true }],
+  ['cut.txt', 1, { who: 'Ada', status: 'review', review: ['cut-off'] }],
+  ['apostrophe.txt', 0, { who: "Ala' Haddad", solved: true }],
+])('the one link of the class list %s is one row, and the exit code is %d', async (file, code, row) => {
   const path = fileURLToPath(new URL(`../tests/class-lists/${file}`, import.meta.url))
   const { out, exit } = await grade('--file', path, '--json')
-  expect(JSON.parse(out)).toMatchObject({
-    solutions: names.map((who) => ({ who, solved: true })),
-    skipped: [],
-  })
-  expect(exit).toBe(0)
+  expect(JSON.parse(out)).toMatchObject({ solutions: [row] })
+  expect(exit).toBe(code)
+})
+
+test('no part of a link, wherever it is cut or split, gets a grade', async () => {
+  const link = `#v=1&exercise=n3-leads&inputs=9&t=1s&r=${parseHashParams(submissionLink('n3-leads', 'heal', 1)).get('r')}`
+  const ends = [...Array.from({ length: 45 }, (_, i) => i + 3), link.length - 9]
+  for (const text of ends.flatMap((end) => [
+    link.slice(0, end),
+    `${link.slice(0, end)} x ${link.slice(end)}`,
+  ]))
+    expect(await grade(text), text).toMatchObject({
+      exit: 1,
+      out: expect.stringMatching(/^(?:.* needs review: .*\n)+$/) as string,
+    })
 })
 
 test('a header is reported, and a student without a link fails the command', async () => {
-  const { out, exit } = await grade('Name,Link', 'Ada,#exercise=pre-vote', 'Bo,', '--json')
+  const { out, exit } = await grade(
+    'Name,Link',
+    `Ada,${submissionLink('pre-vote', 'heal', 3)}`,
+    'Bo,',
+    '--json',
+  )
   expect(JSON.parse(out)).toMatchObject({
     solutions: [
-      {
-        who: 'Ada',
-        problem: null,
-        note: 'the link holds no run: it is the assignment itself, or was cut off',
-      },
-      { who: 'Bo', problem: 'line 3 has no submission link' },
+      { who: 'Ada', problem: null },
+      { who: 'Bo', status: 'missing', problem: 'line 3 has no submission link' },
     ],
     skipped: [{ line: 1, text: 'Name,Link' }],
   })
   expect(exit).toBe(1)
-})
-
-test('a label that disagrees with the name in the link is shown with it', async () => {
-  const lines = ['Bob', 'ada', 'Group 1: Ada'].map((label) => `${label} #exercise=pre-vote&by=Ada`)
-  expect(JSON.parse((await grade(...lines, '--json')).out)).toMatchObject({
-    solutions: [
-      { who: 'Bob', signedAs: 'Ada' },
-      { who: 'ada', signedAs: null },
-      { who: 'Group 1: Ada', signedAs: null },
-    ],
-  })
-  expect((await grade(...lines)).out).toMatch(/^Bob \(Ada\) /)
 })

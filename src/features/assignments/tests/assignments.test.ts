@@ -6,7 +6,9 @@ import { parseEntry, SAMPLE_ASSIGNMENT, sampleSubmissionLinks } from './sample-a
 import { defined } from '../../../base/assert.ts'
 import { err } from '../../../base/result.ts'
 import { posAtEndOfInstant } from '../../../model/position.ts'
-import { formatGradesCsv, parseStudentSubmission } from '../model/attempts.ts'
+import { parseStudentSubmission } from '../model/attempts.ts'
+import { formatGradesCsv } from '../model/grade-formats.ts'
+import { buildGradeRows } from '../model/grade-rows.ts'
 import { labLineCompletions } from '../model/completions.ts'
 import { parseStoryCondition } from '../../../story/conditions/parse-condition.ts'
 import { proseToText } from '../../../story/page/page.ts'
@@ -123,7 +125,7 @@ async function gradeLine(line: string) {
 
 test('submissions are graded with one column per condition, and a different seed does not count', async () => {
   const graded = await Promise.all(sampleSubmissionLinks(4).map(gradeLine))
-  const rows = formatGradesCsv(graded)
+  const rows = formatGradesCsv(buildGradeRows(graded))
     .split('\n')
     .map((row) => row.split(','))
   expect(rows[0]?.slice(5, 7)).toEqual(['writes are answered', 'everybody is up to date'])
@@ -138,11 +140,18 @@ test('submissions are graded with one column per condition, and a different seed
   })
 })
 
-test('a duplicate submission is marked with its first submitter', async () => {
+test('one run under two names needs review, and the later row names the first', async () => {
   const [, one = '', other = ''] = sampleSubmissionLinks(3)
-  const graded = await Promise.all([one, other, one.replace('student 2', 'Bo')].map(gradeLine))
-  const rows = formatGradesCsv(graded).trim().split('\n')
-  expect(rows.map((row) => row.split(',')[8])).toEqual(['same run as', '', '', 'student 2'])
+  const rows = buildGradeRows(
+    await Promise.all([one, other, `${one}&by=Bo`, `${other}&play=0`].map(gradeLine)),
+  )
+  expect(rows.map(({ status, sameRunAs }) => [status, sameRunAs?.who])).toEqual([
+    ['review', undefined],
+    ['partial', undefined],
+    ['review', 'student 2'],
+    ['partial', 'student 3'],
+  ])
+  expect(formatGradesCsv(rows).split('\n')[3]?.split(',')[8]).toBe('student 2')
 })
 
 test('a log as long as the leader’s that ends in a different term is not up to date', () => {

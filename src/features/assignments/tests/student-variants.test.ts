@@ -10,7 +10,8 @@ import { formatStoryMarkdown } from '../../../story/format-story.ts'
 import { playStoryOrThrow } from '../../../../tests/support/play-story.ts'
 import { compressTextForUrl } from '../../../model/recording/text-link.ts'
 import { encodeRecording } from '../../../model/recording/recording-link.ts'
-import { findDuplicateSubmissions, gradeClassListEntry, type GradedSubmission } from '../model/attempts.ts'
+import { gradeClassListEntry, type GradedSubmission } from '../model/attempts.ts'
+import { buildGradeRows } from '../model/grade-rows.ts'
 import { VARIANT_VERSION } from '../../../migrations/student-variant.ts'
 import { posAtEndOfInstant } from '../../../model/position.ts'
 import { parseEntry } from './sample-assignment.ts'
@@ -43,7 +44,7 @@ async function grade(line: string) {
   const { attempt, grade: result } = await gradeLine(line)
   const { solved, differs, closest } = defined(result.ok ? result.value : null, 'a grade')
   const hasCredit = closest?.parts.includes(true)
-  return { name: attempt.studentName, task: attempt.task, solved, hasCredit, counts: differs.length === 0 }
+  return { name: attempt.names[0], task: attempt.task, solved, hasCredit, counts: differs.length === 0 }
 }
 
 test('only the right candidate solves a student’s table, and another student’s table does not count', async () => {
@@ -62,7 +63,9 @@ test('only the right candidate solves a student’s table, and another student�
     solved: false,
     counts: false,
   })
-  expect(await grade(`Bob ${submit('Ada', 'Ada', right)}`)).toMatchObject({ name: 'Bob (Ada)' })
+  expect(buildGradeRows([await gradeLine(`${submit('Ada', 'Ada', right)}&by=Bob`)])).toMatchObject([
+    { who: 'Ada', review: [{ reason: 'two-names', detail: 'Bob' }] },
+  ])
 })
 
 test('a table with an earlier goal is graded against it, and reported', async () => {
@@ -97,5 +100,5 @@ test.each([
   })
   const rows = await Promise.all(graded)
   expect(rows.map(({ grade: result }) => result.ok && result.value.actions > 0)).not.toContain(false)
-  expect(findDuplicateSubmissions(rows).size).toBe(count)
+  expect(buildGradeRows(rows).filter(({ sameRunAs }) => sameRunAs !== null)).toHaveLength(count)
 })

@@ -28,7 +28,8 @@ export function ClassListField({
       const mail = isMailSource(text.value) ? await decodeMailSource(text.value) : null
       texts.push(mail?.map((line) => line.text).join('\n') ?? text.value)
     }
-    onChange((text) => [text, ...texts].filter((one) => one !== '').join('\n'))
+    // An empty line ends a spreadsheet.
+    onChange((text) => [text, ...texts].filter((one) => one !== '').join('\n\n'))
   }
   return (
     <>

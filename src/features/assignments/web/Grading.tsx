@@ -2,18 +2,19 @@ import { Check, Download } from 'lucide-react'
 import { useMemo, useState, type KeyboardEvent } from 'react'
 
 import { formatSeconds } from '../../../base/text.ts'
-import { useT } from '../../../web/ui/kit/use-t.ts'
+import { useT, useTexts } from '../../../web/ui/kit/use-t.ts'
 import { formatInputAsCommand } from '../../../model/input/input-line.ts'
 import { useSession } from '../../../web/session/session-context.tsx'
+import { type GradedSubmission, gradeClassListEntry, sanitizeText } from '../model/attempts.ts'
+import { formatGradesCsv } from '../model/grade-formats.ts'
 import {
-  formatGradesCsv,
-  findDuplicateSubmissions,
-  type GradedSubmission,
-  gradeClassListEntry,
-  holdsNoRun,
-  needsReview,
-  sanitizeText,
-} from '../model/attempts.ts'
+  buildGradeRows,
+  describeStudent,
+  GRADE_STATUSES,
+  listNotes,
+  type GradeRow,
+  type GradeStatus,
+} from '../model/grade-rows.ts'
 import {
   CLASS_LIST_LIMITS,
   parseClassList,
@@ -36,7 +37,7 @@ import { createDraftStore } from './draft-store.ts'
 import { formatUserError } from '../../../model/errors/user-error-text.ts'
 import { CLUSTER_VIEW, LOGS_VIEW } from '../../../model/view.ts'
 
-const NO_GRADES: ClassGrades = { pasted: '', list: null, graded: [], shown: null }
+const NO_GRADES: ClassGrades = { pasted: '', list: null, rows: [], shown: null }
 
 // The list has students' names, which the next user of a shared computer must not find.
 const { useDraft: useStudentGrades } = createDraftStore({
@@ -54,17 +55,13 @@ const VISIBLE_ROWS = 12
 
 export function GradingPanel() {
   const t = useT('authoring')
-  const { pasted, list, graded } = useStudentGrades()
-  const classes = new Map<string, GradedSubmission[]>()
-  for (const one of graded) {
-    const key = JSON.stringify([one.attempt.task, archivedVersionOf([one])])
-    classes.set(key, [...(classes.get(key) ?? []), one])
-  }
+  const { pasted, list, rows: all } = useStudentGrades()
+  const classes = Map.groupBy(all, (row) => JSON.stringify([row.exercise, archivedVersionOf([row])]))
   const sorted = [...classes].sort(([, a], [, b]) => b.length - a.length)
   const headings = new Map(
     sorted.map(([, rows]) => [rows, JSON.stringify([titleOf(rows), archivedVersionOf(rows)])]),
   )
-  const sharesTitle = (rows: GradedSubmission[]): boolean =>
+  const sharesTitle = (rows: GradeRow[]): boolean =>
     titleOf(rows) !== undefined &&
     [...headings.values()].filter((one) => one === headings.get(rows)).length > 1
   return (
@@ -88,9 +85,10 @@ export function GradingPanel() {
 
 function SkippedLines({ lines }: { readonly lines: readonly SourceLine[] }) {
   const t = useT('authoring')
+  const texts = useTexts('grades')
   const text = useMemo(
-    () => lines.map((one) => `${t('row', { n: one.line })}\t${sanitizeText(one.text)}`).join('\n'),
-    [lines, t],
+    () => lines.map((one) => `${texts.line({ n: one.line })}\t${sanitizeText(one.text)}`).join('\n'),
+    [lines, texts],
   )
   return (
     lines.length > 0 && (
@@ -102,14 +100,13 @@ function SkippedLines({ lines }: { readonly lines: readonly SourceLine[] }) {
   )
 }
 
-function titleOf(rows: readonly GradedSubmission[]): string | undefined {
-  return rows.flatMap(({ grade }) => (grade.ok ? [grade.value.title] : []))[0]
+function titleOf(rows: readonly GradeRow[]): string | undefined {
+  return rows.find(({ title }) => title !== null)?.title ?? undefined
 }
 
 /** Returns the version of the exercise that the rows attempt, or undefined unless it is an earlier one. */
-function archivedVersionOf(rows: readonly GradedSubmission[]): number | undefined {
-  const { version = null, isEarlierVersion = false } = rows[0]?.attempt ?? {}
-  return isEarlierVersion && version !== null ? version : undefined
+function archivedVersionOf([row]: readonly GradeRow[]): number | undefined {
+  return row?.isEarlierVersion === true ? (row.version ?? undefined) : undefined
 }
 
 /**
@@ -121,28 +118,26 @@ function AssignmentResults({
   rows,
 }: {
   readonly sharesTitle: boolean
-  readonly rows: readonly GradedSubmission[]
+  readonly rows: readonly GradeRow[]
 }) {
   const t = useT('authoring')
-  const [only, setOnly] = useState<GradeOutcome | null>(null)
+  const [only, setOnly] = useState<GradeStatus | null>(null)
   const [search, setSearch] = useState('')
-  const graded = useStudentGrades((now) => now.graded)
-  const same = useMemo(() => findDuplicateSubmissions(graded), [graded])
-  const isListed = (row: GradedSubmission): boolean =>
-    (only ?? getGradeOutcome(row)) === getGradeOutcome(row) &&
-    row.attempt.studentName.toLowerCase().includes(search.trim().toLowerCase())
-  const { title = t('unread'), goals = [] } =
-    rows.flatMap(({ grade }) => (grade.ok ? [grade.value] : []))[0] ?? {}
-  const version = titleOf(rows) === undefined ? undefined : archivedVersionOf(rows)
+  const isListed = ({ status, who, labels }: GradeRow): boolean =>
+    (only ?? status) === status &&
+    [who, ...labels].some((text) => text.toLowerCase().includes(search.trim().toLowerCase()))
+  const goals = rows.find(({ title }) => title !== null)?.goals ?? []
+  const version = archivedVersionOf(rows)
   return (
     <div>
       <h3>
-        {title} {sharesTitle && <small>{t('taskId', { id: rows[0]?.attempt.task ?? '' })}</small>}
+        {titleOf(rows) ?? t('unread')}{' '}
+        {sharesTitle && <small>{t('taskId', { id: rows[0]?.exercise ?? '' })}</small>}
         {version !== undefined && <small>{t('archivedVersion', { version })}</small>}
       </h3>
       <div className={results.outcomes}>
-        {GRADE_OUTCOMES.map((outcome) => {
-          const those = rows.filter((row) => getGradeOutcome(row) === outcome)
+        {GRADE_STATUSES.map((outcome) => {
+          const those = rows.filter((row) => row.status === outcome)
           return (
             those.length > 0 && (
               <button
@@ -158,7 +153,7 @@ function AssignmentResults({
                     <i key={index} />
                   ))}
                 </span>
-                <b>{those.length}</b> {t(outcome)}
+                <b>{those.length}</b> {t(`status-${outcome}`)}
               </button>
             )
           )
@@ -192,50 +187,31 @@ function AssignmentResults({
         </thead>
         <tbody>
           {rows.map(
-            (row, index) =>
-              isListed(row) && (
-                <SubmissionRow key={index} row={row} sameAs={same.get(row) ?? null} goals={goals.length} />
-              ),
+            (row, index) => isListed(row) && <SubmissionRow key={index} row={row} goals={goals.length} />,
           )}
         </tbody>
       </table>
-      {rows.some(({ attempt }) => attempt.signedAs !== null) && (
-        <p className={results.creditNote}>{t('signedNote')}</p>
-      )}
-      {rows.some(({ grade }) => grade.ok && grade.value.replayDiffers) && (
-        <p className={results.creditNote}>{t('replayNote')}</p>
-      )}
-      {rows.some((row) => ['partly', 'not'].includes(getGradeOutcome(row))) && (
+      {rows.some(({ status }) => status === 'partial' || status === 'unsolved') && (
         <p className={results.creditNote}>{t('creditNote')}</p>
       )}
     </div>
   )
 }
 
-function useName(row: GradedSubmission | null): string {
+/** A row's name and grade with its notes, which take the place of a grade that it does not have. */
+function SubmissionRow({ row, goals }: { readonly row: GradeRow; readonly goals: number }) {
   const t = useT('authoring')
-  return row === null ? '' : row.attempt.studentName || t('row', { n: row.attempt.line })
-}
-
-function SubmissionRow({
-  row,
-  sameAs,
-  goals,
-}: {
-  readonly row: GradedSubmission
-  readonly sameAs: GradedSubmission | null
-  readonly goals: number
-}) {
-  const t = useT('authoring')
+  const texts = useTexts('grades')
   const session = useSession()
-  const isShown = useStudentGrades(({ shown }) => shown === row)
-  const name = useName(row)
-  const other = useName(sameAs)
-  const { grade, attempt } = row
+  const { grade, attempt } = row.submission
+  const isShown = useStudentGrades(({ shown }) => shown?.submission === row.submission)
+  const name = describeStudent(row, texts)
+  // The table's heading has the version.
+  const notes = listNotes({ ...row, isEarlierVersion: false }, texts).map((note, index) => (
+    <small key={index}>{note}</small>
+  ))
+  const hasGrade = row.status === 'solved' || row.status === 'partial' || row.status === 'unsolved'
   const run = attempt.run.ok && grade.ok ? attempt.run.value : null
-  const why = (key: string): string =>
-    key === 'start' || key === 'after' ? t(`broke-${key}`) : t('settingDiffers', { key })
-  const reasons = grade.ok ? grade.value.differs.map(why).join(', ') : ''
   const show = (): void => {
     if (run === null || !grade.ok) return
     const { at, closest, begins, actions } = grade.value
@@ -249,13 +225,13 @@ function SubmissionRow({
     void session.load(
       run.recording,
       at ??
-        (needsReview(row) ? run.expect?.at : last) ??
+        (row.replayDiffers ? run.expect?.at : last) ??
         closest?.pos ??
         (grade.value.differs.length > 0 ? null : begins),
     )
   }
   return (
-    <tr aria-current={isShown || undefined} data-outcome={getGradeOutcome(row)} onClick={show}>
+    <tr aria-current={isShown || undefined} data-outcome={row.status} onClick={show}>
       <th scope="row">
         {run === null ? (
           name
@@ -264,32 +240,17 @@ function SubmissionRow({
             {name}
           </button>
         )}
-        {sameAs !== null && <small className={results.why}> {t('sameAs', { who: other })}</small>}
-        {grade.ok && grade.value.replayDiffers && (
-          <small className={results.why}> · {t('replayDiffers')}</small>
-        )}
+        {hasGrade && notes}
       </th>
-      {needsReview(row) ? (
+      {!hasGrade ? (
         <td colSpan={goals + 2} className={results.why}>
-          {reasons === '' ? t('review') : t('reviewBecause', { why: reasons })}
-        </td>
-      ) : holdsNoRun(row) ? (
-        <td colSpan={goals + 2} className={results.why}>
-          {t('noRun')}
-        </td>
-      ) : !grade.ok || grade.value.closest === null ? (
-        <td colSpan={goals + 2} className={results.why}>
-          {grade.ok
-            ? t('changed', { why: reasons })
-            : attempt.fault === null
-              ? grade.error
-              : t(attempt.fault, { n: attempt.line })}
+          {notes}
         </td>
       ) : (
         <>
           {Array.from({ length: goals }, (_, index) => (
             <td key={index}>
-              {grade.value.solved || grade.value.closest?.parts[index] === true ? (
+              {row.parts[index] === true ? (
                 <Check size={16} role="img" aria-label={t('met')} />
               ) : (
                 <span role="img" aria-label={t('unmet')}>
@@ -298,11 +259,8 @@ function SubmissionRow({
               )}
             </td>
           ))}
-          <td>
-            {grade.value.at !== null &&
-              t('seconds', { s: formatSeconds(grade.value.at.at - grade.value.begins.at) })}
-          </td>
-          <td>{grade.value.actions}</td>
+          <td>{row.seconds !== null && t('seconds', { s: row.seconds.toFixed(1) })}</td>
+          <td>{row.actions}</td>
         </>
       )}
     </tr>
@@ -323,8 +281,8 @@ function handleArrowKeys(event: KeyboardEvent<HTMLButtonElement>): void {
 export function GradingStrip() {
   const t = useT('authoring')
   const session = useSession()
-  const { pasted, list, graded, shown } = useStudentGrades()
-  const who = useName(shown)
+  const texts = useTexts('grades')
+  const { pasted, list, rows, shown } = useStudentGrades()
   const [refused, setRefused] = useState<{ readonly pasted: string; readonly why: ClassListRefusal } | null>(
     null,
   )
@@ -349,9 +307,10 @@ export function GradingStrip() {
       </EditorStatusStrip>
     )
   const total = list.entries.length
-  const isDone = graded.length === total
-  const solved = graded.filter((row) => getGradeOutcome(row) === 'solvedIt').length
-  const done = shown === null ? [] : actionsOf(shown).map((one) => t('actionAt', one))
+  const isDone = rows.length === total
+  const solved = rows.filter(({ status }) => status === 'solved').length
+  const toReview = rows.filter(({ status }) => status === 'review').length
+  const done = shown === null ? [] : actionsOf(shown.submission).map((one) => t('actionAt', one))
   const watch = async ({ attempt: { run }, grade }: GradedSubmission): Promise<void> => {
     if (!run.ok || run.value === null || !grade.ok) return
     const loaded = session.load(run.value.recording, grade.value.begins)
@@ -364,12 +323,18 @@ export function GradingStrip() {
   return (
     <EditorStatusStrip
       headline={isDone ? t('graded', { n: solved, of: total }) : ''}
-      detail={!isDone && <span aria-hidden>{t('grading', { n: graded.length, of: total })}</span>}
-      note={shown === null ? t('clickRow') : t('onStage', { who, actions })}
+      detail={
+        isDone ? (
+          toReview > 0 && t('toReview', { n: toReview })
+        ) : (
+          <span aria-hidden>{t('grading', { n: rows.length, of: total })}</span>
+        )
+      }
+      note={shown === null ? t('clickRow') : t('onStage', { who: describeStudent(shown, texts), actions })}
       links={
         <>
           {shown !== null && (
-            <button type="button" className={controls.link} onClick={() => void watch(shown)}>
+            <button type="button" className={controls.link} onClick={() => void watch(shown.submission)}>
               {t('fromStart')}
             </button>
           )}
@@ -381,7 +346,7 @@ export function GradingStrip() {
     >
       <PrimaryButton
         hint={t('pastedOrder')}
-        onClick={isDone ? () => downloadTextFile('grades.csv', formatGradesCsv(graded)) : null}
+        onClick={isDone ? () => downloadTextFile('grades.csv', formatGradesCsv(rows)) : null}
       >
         <Download size={20} aria-hidden /> {t('saveCsv')}
       </PrimaryButton>
@@ -403,19 +368,20 @@ interface ClassGrades {
   readonly pasted: string
   /** The list being graded, or null while the teacher is still pasting. */
   readonly list: ClassList | null
-  readonly graded: readonly GradedSubmission[]
+  readonly rows: readonly GradeRow[]
   /** The submission whose run is on the stage, or null. */
-  readonly shown: GradedSubmission | null
+  readonly shown: GradeRow | null
 }
 
 /** Grades the pasted links one at a time, so that rows appear as they finish. Stops if the links are changed. */
 async function gradeAllSubmissions(session: Session, list: ClassList): Promise<void> {
   const { getState, setState } = useStudentGrades
-  setState({ list, graded: [], shown: null })
+  const graded: GradedSubmission[] = []
+  setState({ list, rows: [], shown: null })
   for (const entry of list.entries) {
-    const one = await gradeClassListEntry(entry, (source, run) => gradeOf(session, source, run))
+    graded.push(await gradeClassListEntry(entry, (source, run) => gradeOf(session, source, run)))
     if (getState().list !== list) return
-    setState(({ graded }) => ({ graded: [...graded, one] }))
+    setState({ rows: buildGradeRows(graded) })
   }
 }
 
@@ -428,14 +394,4 @@ async function gradeOf(
   if (!page.ok) return page
   const response = await session.query({ kind: 'grade-attempt', text: page.value.text, run })
   return response.ok ? response : err(formatUserError(response.error))
-}
-
-const GRADE_OUTCOMES = ['solvedIt', 'review', 'partly', 'not', 'uncounted'] as const
-type GradeOutcome = (typeof GRADE_OUTCOMES)[number]
-
-export function getGradeOutcome(row: GradedSubmission): GradeOutcome {
-  const { grade } = row
-  if (needsReview(row)) return 'review'
-  if (!grade.ok || grade.value.closest === null || holdsNoRun(row)) return 'uncounted'
-  return grade.value.solved ? 'solvedIt' : grade.value.closest.parts.includes(true) ? 'partly' : 'not'
 }

@@ -1,25 +1,25 @@
-import { useEffect, useRef, useState } from 'react'
+import { useEffect, useMemo, useRef, useState } from 'react'
 import { create } from 'zustand'
 
 import { formatSeconds } from '../../../base/text.ts'
 import { proseToTextParts } from '../../../i18n/prose-parts.ts'
 import { useT } from '../../../web/ui/kit/use-t.ts'
 import { comparePos, posAtEndOfInstant, START_POS, type Pos } from '../../../model/position.ts'
+import { regenerateStudentVariant } from '../../../model/raft-logs/exercise.ts'
 import { computeLinkFingerprint } from '../../../model/recording/link-fingerprint.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
 import { type StoryContext, isAttemptingTask } from '../../../web/session/story/story-state.ts'
 import { useApp, useSession, useStorySelector } from '../../../web/session/session-context.tsx'
 import { formatUrlHash, replayToUrlFields } from '../../../web/session/url/format-url.ts'
-import { writeBrowserStorage, readBrowserStorage } from '../../../web/session/store/browser-storage.ts'
 import type { AssignmentSolutionSummary } from '../model/solution-summary.ts'
-import { parseAuthorName, MAX_STUDENT_NAME_LENGTH } from '../../../story/story-ref.ts'
+import { parseAuthorName } from '../../../story/story-ref.ts'
 import { listGoalItems } from '../../../story/exercise.ts'
 import type { StoryProse } from '../../../story/page/page.ts'
 import controls from '../../../web/ui/kit/controls.module.css'
 import { RichText } from '../../../web/ui/shared/RichText.tsx'
 import { useIsTermsExercise } from '../../../web/ui/shared/use-side-view.ts'
 import { useWorkerQuery } from '../../../web/ui/shared/use-worker-query.ts'
-import { NameField } from '../../../web/ui/shared/NameField.tsx'
+import { StudentNameField } from '../../../web/ui/shared/NameField.tsx'
 import {
   CopyLinkButton,
   hasKeyboard,
@@ -64,13 +64,6 @@ function useUserAttempt() {
   ).data
   const summary: AssignmentSolutionSummary | null = result?.ok === true ? result.value : null
   return { isViewingSolution, recording, until, summary }
-}
-
-/** Returns the name of the student who submitted the attempt on screen, if any. */
-function useAuthor(): string | null {
-  return useApp(({ route }) =>
-    route.page === 'story' ? (route.author?.slice(0, MAX_STUDENT_NAME_LENGTH) ?? null) : null,
-  )
 }
 
 /** Renders prose from the assignment's author, with its placeholders filled. */
@@ -148,7 +141,7 @@ export function AssignmentBriefStrip({ onBegin }: { readonly onBegin: () => void
 
 /** Shows a received assignment's text while the user works on it, and afterward their results next to the author's. */
 export function ReceivedAssignmentPanel() {
-  const author = useAuthor()
+  const author = useStudentName().trim()
   const t = useT('authoring')
   const session = useSession()
   const context = useStorySelector((now) => now.context)
@@ -168,7 +161,7 @@ export function ReceivedAssignmentPanel() {
     await loaded
   }
   const solutions = [
-    ...(summary === null ? [] : [{ name: resumes ? (author ?? t('thisRun')) : t('mine'), summary }]),
+    ...(summary === null ? [] : [{ name: resumes ? author || t('thisRun') : t('mine'), summary }]),
     ...(authorSolution === null || (summary === null && !isViewingSolution)
       ? []
       : [{ name: t('author'), summary: authorSolution.summary }]),
@@ -202,37 +195,33 @@ export function ReceivedAssignmentPanel() {
           </button>
         </p>
       )}
-      {until === null && !isViewingSolution && !resumes && <UnsolvedSubmission recording={recording} />}
+      {until === null && !isViewingSolution && <UnsolvedSubmission recording={recording} />}
     </section>
   )
 }
 
-const useTypedName = create(() => ({ assignment: '', name: '' }))
-
-/** Returns the name that the student has typed in this assignment, before or after solving it, or else the stored one. */
-function useStudentName(): { readonly name: string; readonly setName: (name: string) => void } {
-  const assignment = useStorySelector(({ context }) => context.source?.id ?? '')
-  const typed = useTypedName()
-  return {
-    name: typed.assignment === assignment ? typed.name : (readBrowserStorage('name') ?? ''),
-    setName: (name) => useTypedName.setState({ assignment, name }),
-  }
+/** Returns the name on the attempt: as typed, or else the one that the student's table of logs was generated for. */
+function useStudentName(): string {
+  const { student, text } = useStorySelector(({ context }) => context)
+  const owner = useMemo(() => regenerateStudentVariant(text)?.student, [text])
+  return student ?? owner ?? ''
 }
 
 /** Lets a student hand in an attempt that has not reached the goal. */
 function UnsolvedSubmission({ recording }: { readonly recording: Recording | null }) {
   const t = useT('authoring')
+  const guide = useT('guide')
   const session = useSession()
   const source = useStorySelector(({ context }) => context.source)
-  const { name, setName } = useStudentName()
-  const [isCopied, copy] = useCopyLink(() => writeBrowserStorage('name', name))
+  const name = useStudentName()
+  const [isCopied, copy] = useCopyLink()
   const formatLink = (): string => {
     const { moment } = session.store.getState()
     return urlWithHash(
       formatUrlHash({
         ...EMPTY_URL_HASH_PARAMS,
         ...replayToUrlFields(source, moment && computeLinkFingerprint(moment.world)),
-        author: name.trim() || null,
+        author: name.trim(),
         recording,
         at: moment?.pos ?? null,
         play: false,
@@ -241,13 +230,14 @@ function UnsolvedSubmission({ recording }: { readonly recording: Recording | nul
   }
   return (
     <p className={styles.links}>
-      <NameField
-        className={styles.field}
-        maxLength={MAX_STUDENT_NAME_LENGTH}
-        value={name}
-        onChange={({ target }) => setName(target.value)}
-      />
-      <button type="button" className={controls.link} onClick={() => void copy(formatLink())}>
+      <StudentNameField className={styles.field} value={name} />
+      <button
+        type="button"
+        className={controls.link}
+        disabled={name.trim() === ''}
+        title={name.trim() === '' ? guide('nameFirst') : undefined}
+        onClick={() => void copy(formatLink())}
+      >
         <span aria-live="polite">{t(isCopied ? 'copied' : 'sendUnsolved')}</span>
       </button>
     </p>
@@ -260,11 +250,12 @@ function UnsolvedSubmission({ recording }: { readonly recording: Recording | nul
  */
 export function ReceivedAssignmentStrip({ children, withNotices }: AuthoringStripProps) {
   const t = useT('authoring')
+  const guide = useT('guide')
   const session = useSession()
   const { source } = useStorySelector((now) => now.context)
   const { isViewingSolution, recording, until, summary } = useUserAttempt()
   const isOver = summary !== null && summary.solved !== null
-  const { name, setName } = useStudentName()
+  const name = useStudentName()
   const [isCopied, setCopied] = useState(false)
   const field = useRef<HTMLInputElement>(null)
   const send = useRef<HTMLButtonElement>(null)
@@ -298,7 +289,7 @@ export function ReceivedAssignmentStrip({ children, withNotices }: AuthoringStri
       source,
       summary.solvedFingerprint && { ...summary.solvedFingerprint, wasSolved: true },
     ),
-    author: name.trim() || null,
+    author: name.trim(),
     recording,
     at: summary.solved,
     play: false,
@@ -315,12 +306,10 @@ export function ReceivedAssignmentStrip({ children, withNotices }: AuthoringStri
       note={isCopied ? t('sendHow') : ''}
       links={
         <>
-          <NameField
+          <StudentNameField
             ref={field}
             className={styles.field}
-            maxLength={MAX_STUDENT_NAME_LENGTH}
             value={name}
-            onChange={({ target }) => setName(target.value)}
             onKeyDown={({ key }) => {
               if (key === 'Enter') send.current?.click()
             }}
@@ -334,13 +323,10 @@ export function ReceivedAssignmentStrip({ children, withNotices }: AuthoringStri
     >
       <CopyLinkButton
         ref={send}
-        link={urlWithHash(hash)}
+        link={name.trim() === '' ? null : urlWithHash(hash)}
         label={t('sendBack')}
-        hint={t('sendHint')}
-        onCopied={() => {
-          setCopied(true)
-          writeBrowserStorage('name', name)
-        }}
+        hint={name.trim() === '' ? guide('nameFirst') : t('sendHint')}
+        onCopied={() => setCopied(true)}
       />
     </EditorStatusStrip>,
   )

@@ -6,7 +6,6 @@ import { ContentPage } from '../../../web/layouts/ContentPage.tsx'
 import { buildStudentExercise } from '../../../model/raft-logs/exercise.ts'
 import { compressTextForUrl } from '../../../model/recording/text-link.ts'
 import { useSession } from '../../../web/session/session-context.tsx'
-import { readBrowserStorage, writeBrowserStorage } from '../../../web/session/store/browser-storage.ts'
 import controls from '../../../web/ui/kit/controls.module.css'
 import { NameField } from '../../../web/ui/shared/NameField.tsx'
 import { exerciseStory } from './log-stories.ts'
@@ -44,11 +43,10 @@ function StudentStart({
 }) {
   const t = useTexts('logTable')
   const session = useSession()
-  const [student, setStudent] = useState(() => readBrowserStorage('name') ?? '')
+  const [student, setStudent] = useState('')
   const start = (): void => {
     const variant = { version, classSeed, student }
     const exercise = buildStudentExercise(variant)
-    writeBrowserStorage('name', student)
     session.openStory({ kind: 'story', id: compressTextForUrl(exerciseStory(exercise, author, variant, t)) })
   }
   return (

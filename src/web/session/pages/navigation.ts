@@ -93,7 +93,8 @@ export function createPageNavigator(parts: SessionParts, keeper: RunKeeper, leav
       return story.send({ type: 'OPEN', ...route.demo, lookup })
     if (route.page !== 'story') return story.send({ type: 'LEAVE' })
     modes.send({ type: 'FORGET_PAUSE' })
-    story.send({ type: 'OPEN', source: route.source, step: route.step, resumes: route.resumes, lookup })
+    const { source, step, resumes, author } = route
+    story.send({ type: 'OPEN', source, step, resumes, student: author, lookup })
   }
 
   const openDemo = (route: Route, cause?: 'url', lookup?: ParagraphPlace): void => {

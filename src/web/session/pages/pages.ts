@@ -5,7 +5,12 @@ import { type Texts, getTranslator } from '../../../i18n/translator.ts'
 import type { Result } from '../../../base/result.ts'
 import type { UrlError } from '../../../model/errors/user-error.ts'
 import { defined } from '../../../base/assert.ts'
-import { type StoryUrlRef, STORY_KINDS, withExerciseVersion } from '../../../story/story-ref.ts'
+import {
+  MAX_STUDENT_NAME_LENGTH,
+  type StoryUrlRef,
+  STORY_KINDS,
+  withExerciseVersion,
+} from '../../../story/story-ref.ts'
 import type { AppState } from '../store/app-state.ts'
 import { EMPTY_URL_HASH_PARAMS, type UrlHashParams } from '../url/url-keys.ts'
 
@@ -53,7 +58,13 @@ const STORY_PAGE: PageSpec<'story'> = {
     if (source === null || source.kind === 'demo') return null
     // A recording with a step is a changed run of a scene or lesson. Without one, it is an attempt at an exercise.
     const resumes = url.recording !== null && url.step === null
-    return { page: 'story', source, step: (url.step ?? 1) - 1, resumes, author: url.author }
+    return {
+      page: 'story',
+      source,
+      step: (url.step ?? 1) - 1,
+      resumes,
+      author: resumes ? (url.author?.slice(0, MAX_STUDENT_NAME_LENGTH) ?? null) : null,
+    }
   },
   print: ({ source, step, author }) => ({
     ...(source.id !== '' && { [source.kind]: source.id }),

@@ -54,6 +54,8 @@ export interface StoryMachineContext extends ExerciseGoalStatus {
   readonly hints: number
   /** Whether the current run is kept as the user's attempt. */
   readonly resumes: boolean
+  /** The name under which this attempt is handed in, as typed, or null. It ends with the attempt, because the next may be another student's. */
+  readonly student: string | null
   /** English message explaining why the story cannot be shown, or null. */
   readonly problem: string | null
   /** The simulated time at which the reader took over, or null. It stays after the story has closed, until one plays again. */
@@ -91,6 +93,7 @@ const CLOSED_STORY_CONTEXT: StoryMachineContext = {
   settings: {},
   hints: 0,
   resumes: false,
+  student: null,
   problem: null,
   takenOverAt: null,
   previous: null,
@@ -105,6 +108,8 @@ export type StoryMachineEvent =
       readonly step?: number
       /** Whether to keep the current run as the user's attempt at this exercise. */
       readonly resumes?: boolean
+      /** The name on that attempt. */
+      readonly student?: string | null
       /** The place within the step of a paragraph that the user looks up. */
       readonly lookup?: ParagraphPlace | undefined
     }
@@ -120,6 +125,7 @@ export type StoryMachineEvent =
   | { readonly type: 'HINT' }
   | { readonly type: 'AGAIN' }
   | { readonly type: 'SET'; readonly key: string; readonly value: string }
+  | { readonly type: 'SIGN'; readonly student: string }
   | { readonly type: 'GOAL_CHECKED'; readonly goalStatus: ExerciseGoalStatus }
   /**
    * The reader takes over the run, and an open story waits at its bookmark. `at` is the simulated time, or null if a link
@@ -183,6 +189,7 @@ export const storyMachine = setup({
         furthest: step,
         previousLayers: getStoryCaptionAt(context.story, context.bookmark)?.layers ?? null,
         resumes: event.resumes ?? false,
+        student: event.student ?? null,
         previous: findLatestStory(context),
       }
     }),
@@ -226,13 +233,15 @@ export const storyMachine = setup({
     }),
     hint: assign({ hints: ({ context }) => context.hints + 1 }),
     recordGoal: assign(({ event }) => (event.type === 'GOAL_CHECKED' ? event.goalStatus : {})),
-    restart: assign(INITIAL_GOAL_STATUS),
+    restart: assign({ ...INITIAL_GOAL_STATUS, student: null }),
+    sign: assign(({ event }) => (event.type === 'SIGN' ? { student: event.student } : {})),
     set: assign(({ context, event }) => {
       assertEvent(event, 'SET')
       return {
         ...INITIAL_GOAL_STATUS,
         settings: { ...context.settings, [event.key]: event.value },
         resumes: false,
+        student: null,
         problem: null,
       }
     }),
@@ -246,6 +255,7 @@ export const storyMachine = setup({
     LEAVE: { target: '.closed', actions: 'close' },
     TRANSLATE: { actions: ['translate', 'updateCaptions'] },
     TAKE_OVER: { actions: 'takeOver' },
+    SIGN: { actions: 'sign' },
   },
   states: {
     closed: { on: { HAND_BACK: { actions: 'handBack' } } },

@@ -142,7 +142,7 @@ export function replayToUrlFields(
 
 /**
  * Returns the URL hash that opens one exact moment, paused. `task` is the assignment that the run attempts, and
- * `expect` the moment's fingerprint, if known.
+ * `expect` the moment's fingerprint and `author` its student, if known.
  */
 export function formatMomentUrlHash(
   { view, route, run }: Pick<AppState, 'view' | 'route' | 'run'>,
@@ -150,11 +150,13 @@ export function formatMomentUrlHash(
   at: Pos,
   task: StoryUrlRef | null = null,
   expect: ShareLinkFingerprint | null = null,
+  author: string | null = null,
 ): string {
   const { panel, embed, present, isDetailsOpen } = view
   return formatUrlHash({
     ...EMPTY_URL_HASH_PARAMS,
     ...replayToUrlFields(task, expect),
+    author,
     recording,
     at,
     playedTo: findPlayedTo({ view, route, run }, at.at),

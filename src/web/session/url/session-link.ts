@@ -49,6 +49,7 @@ export function formatSessionLink(
     at ?? currentPos,
     exercise,
     getAttemptFingerprint(story.context, at ?? currentPos, fingerprint),
+    (exercise && story.context.student?.trim()) || null,
   )
   return `${page}#${hash}`
 }

@@ -25,6 +25,7 @@ import type { Pos } from '../../../model/position.ts'
 import { formatClusterSetting } from '../../../model/recording/settings.ts'
 import { checkShareable, copyText } from '../shared/links.ts'
 import controls from '../kit/controls.module.css'
+import { StudentNameField } from '../shared/NameField.tsx'
 import { RichText } from '../shared/RichText.tsx'
 import { useIsTermsExercise } from '../shared/use-side-view.ts'
 import styles from './ExerciseStrip.module.css'
@@ -110,7 +111,7 @@ export function ExerciseStrip({ now, guide, children }: ExerciseProps & { readon
           )}
           {isUntouched && !hasButtons && <p className={styles.hint}>{t('touchOne')}</p>}
           {isSolved && at !== null ? (
-            <SolutionActions at={at} />
+            <SolutionActions at={at} student={now.context.student ?? ''} />
           ) : (
             free.map((key) => <AdjustableSetting key={key} name={key} />)
           )}
@@ -245,18 +246,30 @@ function ExerciseNav({ now, guide, children }: ExerciseProps & { readonly childr
   )
 }
 
-/** Buttons to copy a solution link for grading and to seek to the moment when the goal was reached. */
-function SolutionActions({ at }: { readonly at: Pos }) {
+/** Controls to copy a solution link under the student's name, and to seek to the moment when the goal was reached. */
+function SolutionActions({ at, student }: { readonly at: Pos; readonly student: string }) {
   const t = useT('guide')
   const session = useSession()
+  const isNamed = student.trim() !== ''
   const copy = (): void => {
-    if (!checkShareable(session)) return
+    if (!isNamed || !checkShareable(session)) return
     const link = session.link(at)
     void copyText(link).then((done) => session.showNotice('info', done ? t('solutionCopied') : link))
   }
   return (
     <div className={styles.proof}>
-      <button type="button" className={controls.button} onClick={copy}>
+      <StudentNameField
+        className={controls.field}
+        value={student}
+        onKeyDown={({ key }) => key === 'Enter' && copy()}
+      />
+      <button
+        type="button"
+        className={controls.button}
+        disabled={!isNamed}
+        title={isNamed ? undefined : t('nameFirst')}
+        onClick={copy}
+      >
         {t('copySolution')}
       </button>
       <button

@@ -1,4 +1,5 @@
 import { pluralize } from '../../../../i18n/en/phrases.ts'
+import { GRADE_TEXTS, type GradeTexts } from '../../model/grade-texts.ts'
 
 /** Texts for the script editor, grading and received assignments. */
 const authoring = {
@@ -59,7 +60,7 @@ const authoring = {
   playsHow: 'The stage shows the cluster after the line with the cursor.',
 
   gradeHead: 'Grade submissions',
-  paste: 'Paste the links from a spreadsheet, a chat or mail. If a link has no name, type one before it',
+  paste: 'Paste the links from a spreadsheet, a chat or mail. To label a link, type on its line',
   addFiles: 'Add files…',
   pasteMore: 'Edit the links',
   grade: 'Grade',
@@ -67,25 +68,18 @@ const authoring = {
   staysHere: 'Each run is replayed in this tab. Nothing is sent anywhere.',
   grading: (p: { n: number; of: number }) => `${p.n} of ${p.of} graded.`,
   graded: (p: { n: number; of: number }) => `${p.n} of ${p.of} solved it.`,
+  toReview: (p: { n: number }) => `${p.n} ${pluralize(p.n, 'needs', 'need')} your review.`,
   clickRow: 'Click a row to see that run at the deciding moment.',
   onStage: (p: { who: string; actions: string }) => `${p.who}, on the stage: ${p.actions}`,
   actionAt: (p: { what: string; s: string }) => `${p.what} (${p.s} s)`,
   fromStart: 'Watch it from the start',
   findName: 'Find a name',
-  sameAs: (p: { who: string }) => `same run as ${p.who}`,
-  signedNote: 'A name in parentheses is the one inside the link, which may be another student’s work.',
   didNothing: 'no actions',
   saveCsv: 'Save CSV',
   pastedOrder: 'in the order you pasted',
   unread: 'Nothing to grade',
   taskId: (p: { id: string }) => `task id ${p.id}`,
   skipped: (p: { n: number }) => `Skipped ${p.n} ${pluralize(p.n, 'line', 'lines')} without a submission`,
-  noRun: 'the link holds no run: it is the assignment itself, or was cut off',
-  'no-link': (p: { n: number }) => `line ${p.n} has no submission link`,
-  'unknown-owner': (p: { n: number }) =>
-    `line ${p.n} has a further link in one message, and no name: write its student’s name before it`,
-  'split-link': (p: { n: number }) =>
-    `line ${p.n} has a link that is split by a space or a line break: join its parts`,
   'too-many-megabytes': (p: { n: number }) => `A class list has at most ${p.n} megabytes. Grade it in parts.`,
   brokenMail:
     'This looks like the source of a mail, but cannot be read as one. Copy the text from your mail program.',
@@ -93,35 +87,28 @@ const authoring = {
   'too-many-rows': (p: { n: number }) => `A class list has at most ${p.n} rows. Grade it in parts.`,
   archivedVersion: (p: { version: number }) =>
     `version ${p.version}, which has since changed or been removed`,
-  replayDiffers: 'replay differs',
-  replayNote:
-    '“Replay differs” means that the run does not play out as its link recorded, as can happen after an update of etcdscope. Such a run is never failed: if it does not reach the goal here, watch it and decide.',
-  review: 'needs review',
-  reviewBecause: (p: { why: string }) => `needs review: ${p.why}`,
-  solvedIt: 'solved it',
-  partly: 'partly solved',
-  not: 'not solved',
-  uncounted: 'not counted',
+  'status-review': 'needs review',
+  'status-solved': 'solved it',
+  'status-partial': 'partly solved',
+  'status-unsolved': 'not solved',
+  'status-invalid': 'not counted',
+  'status-missing': 'no link',
   who: 'name',
-  settingDiffers: (p: { key: string }) => `${p.key} differs from the assignment’s`,
   at: 'after',
-  changed: (p: { why: string }) => `does not count: ${p.why}`,
-  'broke-start': 'its start differs from the assignment',
-  'broke-after': 'scripted actions were left out',
   met: 'met',
   unmet: 'no credit',
   creditNote:
     '“–” means no credit. A condition that only limits the term or the elections, or that was true at the start, earns nothing by itself, even if the student saw a ✓.',
-  row: (p: { n: number }) => `line ${p.n}`,
   close: 'Close',
   copied: 'Copied',
   copyLink: 'Copy link',
 }
 
-export const texts = { authoring }
+export const texts = { authoring, grades: GRADE_TEXTS }
 
 declare module '../../../../i18n/catalog.ts' {
   interface Catalogs {
     readonly authoring: typeof authoring
+    readonly grades: GradeTexts
   }
 }

@@ -88,16 +88,14 @@ test('an assignment is written in the script editor, solved from its link, submi
   await clickButton(page, 'Grade')
   expect(page.getByTestId('task-status')).toHaveTextContent(/^\d+ of 14 solved it/)
   await clickButton(page, 'Save CSV')
-  expect(await page.downloads[0]?.text()).toMatch(/\nAda \(Ana\),Three are <b>gone<\/b>,true,\d+(\.\d)?,1,/)
+  expect(await page.downloads[0]?.text()).toMatch(/\nAna,Three are <b>gone<\/b>,true,\d+(\.\d)?,1,/)
   const before = page.api.traceHash()
-  await clickButton(page, 'Ada (Ana)')
-  expect(page.getByTestId('task-note')).toHaveTextContent(
-    /^Ada \(Ana\), on the stage: restart n2 \(\d+\.\d s\)$/,
-  )
+  await clickButton(page, 'Ana')
+  expect(page.getByTestId('task-note')).toHaveTextContent(/^Ana, on the stage: restart n2 \(\d+\.\d s\)$/)
   expect(page.api.traceHash()).not.toBe(before)
-  // Ada has solved another assignment, whose table is too short for a search field.
+  // Ana has solved another assignment, whose table is too short for a search field.
   await fill(page, page.getByLabelText('Find a name'), 'student 12')
-  expect(readTexts(page.getAllByRole('rowheader')).toSorted()).toEqual(['Ada (Ana)', 'Student 12'])
+  expect(readTexts(page.getAllByRole('rowheader')).toSorted()).toEqual(['Analisted as “Ada”', 'Student 12'])
 })
 
 test('no link for students has the solution', async () => {

@@ -21,6 +21,7 @@ const STILL = { reducedMotion: true }
 const getExercise = (page: Page) => page.document.querySelector('[data-exercise]')
 
 async function copyLink(page: Page, name: string): Promise<string> {
+  await fill(page, page.getByLabelText('Your name'), 'Ada')
   await clickButton(page, name)
   return page.readClipboard()
 }
@@ -129,14 +130,16 @@ test('the grading screen gives each version its own table, and leaves a differin
     'Get a vote rejected for a stale log version 1, which has since changed or been removed',
     'Rotate the WAL at entry 16 version 1, which has since changed or been removed',
   ])
-  expect(page.getByRole('row', { name: /^Bo/ })).toHaveTextContent(/^Bo · replay differsneeds review$/)
+  expect(page.getByRole('row', { name: /^Bo/ })).toHaveTextContent(
+    /^Boneeds review: the replay does not reach the goal/,
+  )
   expect(page.getByRole('button', { name: '1 needs review' })).toBeVisible()
   expect(page.queryByRole('button', { name: /not solved|not counted/ })).toBeNull()
 })
 
 test('the grading screen tells two homeworks apart, reports lines without a link, and refuses too long a list', async () => {
   const page = await openPage('#create=grades', STILL)
-  const tooLong = 'a\n'.repeat(5001)
+  const tooLong = '#v=1\n'.repeat(5001)
   await fill(page, page.getByLabelText(/^Paste the links/), tooLong)
   await clickButton(page, 'Grade')
   expect(page.getByTestId('task-status')).toHaveTextContent('A class list has at most 5000 rows.')
@@ -153,7 +156,7 @@ test('the grading screen tells two homeworks apart, reports lines without a link
   expect(page.getByRole('row', { name: /^张三/ })).toHaveTextContent('line 4 has no submission link')
 })
 
-test('files are added to the class list, and the assignment’s own link is not counted', async () => {
+test('files are added to the class list, and the assignment’s own link needs review', async () => {
   const page = await openPage('#create=grades', STILL)
   const link = getSubmissionLink('41987584d', 'Ada')
   const { File } = page.window
@@ -165,6 +168,6 @@ test('files are added to the class list, and the assignment’s own link is not 
   )
   await page.runUntil(() => page.getByLabelText<HTMLTextAreaElement>(/^Paste the links/).value !== '')
   await clickButton(page, 'Grade')
-  expect(page.getByRole('row', { name: /^Ada/ })).toHaveAttribute('data-outcome', 'solvedIt')
-  expect(page.getByRole('row', { name: /^Grace/ })).toHaveAttribute('data-outcome', 'uncounted')
+  expect(page.getByRole('row', { name: /^Ada/ })).toHaveAttribute('data-outcome', 'solved')
+  expect(page.getByRole('row', { name: /Grace/ })).toHaveAttribute('data-outcome', 'review')
 })

@@ -15,9 +15,16 @@ async function gradeAsJson(line: string): Promise<object | undefined> {
   return (JSON.parse(out) as { readonly solutions: readonly object[] }).solutions[0]
 }
 
-test.each(listSubmissionSamples())('$who keeps the grade that $commit gave', async ({ commit, ...row }) => {
-  expect(await gradeAsJson(`${row.who} ${row.link}`), commit).toMatchObject({ ...row, replayDiffers: false })
-})
+test.each(listSubmissionSamples())(
+  '$who keeps the grade that $commit gave',
+  async ({ commit, who, ...row }) => {
+    expect(await gradeAsJson(`${who} ${row.link}`), commit).toMatchObject({
+      ...row,
+      labels: [who],
+      replayDiffers: false,
+    })
+  },
+)
 
 describe('the version of an exercise', () => {
   const first = getSubmissionLink('a3395b0f', 'rejected-vote-copied')
@@ -28,7 +35,7 @@ describe('the version of an exercise', () => {
     expect(await gradeAsJson(first)).toMatchObject({ solved: true, version: 1, note })
     expect(await gradeAsJson(second)).toMatchObject({ solved: true, version: 2, note: null })
     expect((await grade(first)).out).toContain(`in 4 actions; ${note}\n`)
-    expect((await grade(first, '--csv')).out).toContain(`,1,"${note}"\n`)
+    expect((await grade(first, '--csv')).out).toContain(`,1,"${note}",solved,`)
   })
 
   test.each([
@@ -45,7 +52,10 @@ describe('the version of an exercise', () => {
     ['3', 'version 3 of the exercise "rejected-vote" needs a newer release of etcdscope'],
     ['0', 'the link’s version is not a number from 1'],
   ])('%s is not graded against another text', async (version, problem) => {
-    expect(await gradeAsJson(withHashParams(second, { version }))).toMatchObject({ solved: false, problem })
+    expect(await gradeAsJson(withHashParams(second, { version }))).toMatchObject({
+      solved: false,
+      problem: `needs review: ${problem}`,
+    })
   })
 })
 
@@ -72,16 +82,19 @@ describe('a replay that differs from its fingerprint', () => {
     ['the cluster’s state', withHashParams(unsolved, { expect: 'n1,9,99' })],
     ['only the claim to have solved it', unsolved.replace(/expect=[^&]+/, '$&,solved')],
   ])('is neither passed nor failed if it does not, and %s differs', async (_, link) => {
-    const note = `needs review; ${differs}`
-    expect(await gradeAsJson(link)).toMatchObject({ solved: false, replayDiffers: true, problem: note, note })
+    const problem = 'needs review: the replay does not reach the goal'
+    const note = `${problem}; ${differs}`
+    expect(await gradeAsJson(link)).toMatchObject({ solved: false, replayDiffers: true, problem, note })
     const { out, exit } = await grade(`Ada ${link}`)
     expect([out.replace(/^Ada +rejected-vote +/, ''), exit]).toEqual([`${note}\n`, 1])
-    expect((await grade(`Ada ${link}`, '--csv')).out).toMatch(/\nAda,[^,]+,,,2,.*,2,"needs review; /)
+    expect((await grade(`Ada ${link}`, '--csv')).out).toMatch(/\nAda,[^,]+,,,2,.*,2,"needs review: /)
   })
 
   test('still shows the teacher that its setup differs', async () => {
     const link = withHashParams(getSubmissionLink('a3395b0f', 'rejected-vote-api'), { version: '2' })
     const { out } = await grade(link.replace(/expect=[^&]+/, '$&,solved'))
-    expect(out).toMatch(/needs review: checkQuorum differs from the assignment’s, paper differs/)
+    expect(out).toMatch(
+      /needs review: .*does not count: checkQuorum differs from the assignment’s, paper differs/,
+    )
   })
 })
