@@ -202,6 +202,10 @@ test('a link of a million characters is found', async () => {
   expect((await parse(`Ada ${link}`)).entries[0]?.link).toHaveLength(link.length)
 })
 
+test('a parameter of many megabytes does not overflow the stack', async () => {
+  expect((await parse(`#v=1&a=${'a'.repeat(16_000_000)}`)).entries).toHaveLength(1)
+})
+
 test.each([
   ['megabytes', 'a'.repeat(MAX_CLASS_LIST_BYTES + 1)],
   ['lines', '\n'.repeat(CLASS_LIST_LIMITS.lines)],

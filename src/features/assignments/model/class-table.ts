@@ -117,7 +117,7 @@ function groupQuotedLines(lines: readonly MaskedLine[]): readonly TextRecord[] {
     const outside = quoted
       .map(({ text }) => text)
       .join('\n')
-      .replaceAll(/(?<![^\t;,|])"(?:[^"]|"")*"(?![^\t;,|])/g, '')
+      .replaceAll(/(?<![^\t;,|])"[^"]*(?:""[^"]*){0,9999}"(?![^\t;,|])/g, '')
     const isOneRow =
       quoted.length > 0 && quoted.filter(({ links }) => links.length > 0).length < 2 && !/["\n]/.test(outside)
     records.push(isOneRow ? quoted : lines.slice(first, first + 1))

@@ -19,14 +19,14 @@ const LINK_START = /#(?=(?:v|exercise|story)(?:=|%3D))|&(?=r=[\w-]{20})/gi
 
 /** Matches one parameter with the separator before it. The first alternative that fits applies. */
 const PARAMETER = new RegExp(
-  `[#&](?:amp;)*(?:${[
+  `[#&](?:amp;){0,9}(?:${[
     // Encoded data.
     /(?:r|story|exercise)=[\w%-]*/,
     // Some programs decode a name, or turn the `+` of a position into a space.
-    /(?:by=[^&#\t]{0,1000}|t=[\d.]+s \d+)(?=&(?:amp;)*\w+=)/,
-    /[\w.-]{1,64}=[^\s&#]{0,1000}(?=&(?:amp;)*[\w.-]{1,64}=)/,
+    /(?:by=[^&#\t]{0,1000}|t=[\d.]+s \d+)(?=&(?:amp;){0,9}\w+=)/,
+    /[\w.-]{1,64}=[^\s&#]{0,1000}(?=&(?:amp;){0,9}[\w.-]{1,64}=)/,
     // The last value leaves out the punctuation of its sentence. A hash may also be percent-encoded as a whole.
-    /[\w.-]{1,64}(?:=|%3D)(?:[\w%+-]|[.:'](?=[\w%])|,(?=\d|solved))*/,
+    /[\w.-]{1,64}(?:=|%3D)[\w%+-]*(?:(?:[.:'](?=[\w%])|,(?=\d|solved))[\w%+-]+){0,99}/,
   ]
     .map(({ source }) => source)
     .join('|')})`,
