@@ -108,19 +108,22 @@ wait 3s`)
   })
 })
 
-test('on 3.4 a partition goes unnoticed for five seconds, during which a membership change times out', () => {
-  const asked = (seconds: number): string | undefined =>
-    playLabScript(`set release=3.4
+test.each(['3.4', '3.6', '3.7'])(
+  'on %s a partition goes unnoticed for five seconds, during which a membership change times out',
+  (release) => {
+    const asked = (seconds: number): string | undefined =>
+      playLabScript(`set release=${release}
 wait until healthy
 partition n2 n3 | n1
 wait ${seconds}s
-etcdctl member add n4 --peer-urls=http://127.0.0.1:42380`).out[4]
-  expect(asked(3)).toBe('Error: context deadline exceeded\n')
-  expect(asked(6)).toBe('Error: etcdserver: unhealthy cluster\n')
-})
+etcdctl --endpoints=n1 member add n4 --peer-urls=http://127.0.0.1:42380`).out[4]
+    expect(asked(3)).toBe('Error: context deadline exceeded\n')
+    expect(asked(6)).toBe('Error: etcdserver: unhealthy cluster\n')
+  },
+)
 
-test('newer releases notice neither a partition nor a paused process, and attempt the membership change', () => {
-  const { out } = playLabScript(`set release=3.7
+test('3.7.4 notices neither a partition nor a paused process, and attempts the membership change', () => {
+  const { out } = playLabScript(`set release=3.7.4
 wait until healthy
 partition n1 | n2 n3
 wait 6s

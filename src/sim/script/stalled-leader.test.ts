@@ -26,6 +26,8 @@ ${lines}`)
 
 test.each([
   ['3.5.37', '10s', 0, 'at once'],
+  ['3.6.18', '10s', 0, 'at once'],
+  ['3.7.5', '10s', 0, 'at once'],
   ['3.5.36', '10s', 5, 'when its disk responds'],
   ['3.7.4', '10s', 5, 'when its disk responds'],
   ['3.6.17', '30s', 7, 'at the request timeout'],
