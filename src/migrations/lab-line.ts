@@ -25,3 +25,24 @@ function escapeUnquoted(line: string, character: RegExp): string {
   const pattern = new RegExp(`(${UNCHANGED.source})|${character.source}`, 'gs')
   return line.replace(pattern, (match, unchanged?: string) => unchanged ?? `\\${match}`)
 }
+
+/** Rewrites the line breaks in a command, which until version 6 of recordings separated words, or were text after a backslash. */
+export function joinLines(command: string): string {
+  return command.replace(/\\.|'[^']*'?|"(?:[^"\\]|\\.)*"?|\n/gs, (match) => {
+    if (match.startsWith('"')) return match.replace(/\\./gs, (pair) => (pair === '\\\n' ? '\\\\\n' : pair))
+    return match === '\n' ? ' ' : match === '\\\n' ? "'\n'" : match
+  })
+}
+
+const PROMPT = /(?:[^\sa-z]|[\w.-]{1,32}@|[a-z]{0,4}sh-)[^'"]{0,200}?(?<=[#$%>\u276f\uff04])\s{1,9}/
+/** A pipe into a command, a variable or a client. */
+const COMMAND_PREFIX = /(?:(?:echo|printf)\s.{0,999}\|\s{0,9})?(?:(?:ETCD\S{1,200}|as\s{1,9}c\d)\s{1,9}){0,9}/
+const NEW_COMMAND = /(?:sudo|export|cat|[^\s=]{0,200}\/etcd(?:ctl|utl)?)(?![^\s&|])/
+const BEFORE_NEW_COMMAND = new RegExp(
+  `^\\s{0,99}(?:${PROMPT.source})?${COMMAND_PREFIX.source}(?=${NEW_COMMAND.source})`,
+)
+
+/** Makes `sudo`, `export`, `cat` or a program's path an argument of etcdctl, as it was until version 6 of recordings. */
+export function keepUnknownCommand(line: string): string {
+  return line.replace(BEFORE_NEW_COMMAND, '$&etcdctl ')
+}

@@ -1,6 +1,6 @@
 /** Upgrades the JSON of a recording. Each version's frozen samples are in `tests/fixtures/released`. */
 import { getOwn } from '../base/get-own.ts'
-import { escapeRejectedCharacters, escapeWideSpaces } from './lab-line.ts'
+import { escapeRejectedCharacters, escapeWideSpaces, joinLines, keepUnknownCommand } from './lab-line.ts'
 
 /** The deleted features that a recording may use: a member on another release, `etcdctl downgrade` and `etcdutl migrate`. */
 export const REMOVED_FEATURES = ['mixed-releases', 'downgrade', 'migrate'] as const
@@ -23,6 +23,7 @@ const STEPS: readonly (readonly [until: number, step: (recording: RawRecording) 
   [4, renameReservedMembers],
   [5, markLockQueues],
   [5, addCommands],
+  [6, keepShellSyntaxInert],
 ]
 
 /**
@@ -143,6 +144,18 @@ function addCommands(recording: RawRecording): RawRecording {
     const needsTool = apart !== true && FIRST_WORD_OF_ETCDCTL.test(text) && /[A-Z$%#>\u276f\uff04]/.test(text)
     const command = (needsTool ? 'etcdctl ' : '') + escapeWideSpaces(escapeRejectedCharacters(text))
     return command === text ? line : { ...line, command }
+  }
+  const { typed } = recording
+  return { ...recording, ...(typed && { typed: typed.map(addCommand) }) }
+}
+
+/** Gives a `command` with its old meaning to a script's text with line breaks, and to a console line such as `sudo etcdctl`. */
+function keepShellSyntaxInert(recording: RawRecording): RawRecording {
+  const addCommand = (line: Json): Json => {
+    const before = line.command ?? line.text
+    if (typeof before !== 'string') return line
+    const command = line.apart === true ? joinLines(before) : keepUnknownCommand(before)
+    return command === before ? line : { ...line, command }
   }
   const { typed } = recording
   return { ...recording, ...(typed && { typed: typed.map(addCommand) }) }

@@ -150,3 +150,66 @@ test('a completion that arrives after more has been typed is dropped', async () 
   await page.runFor(100)
   expect(getPrompt(page)).toHaveValue('compaction 5')
 })
+
+const TRANSACTION = 'mod("city") > "0"\n\nput city oslo\n\nput city lima\nput pet cat\n\n'
+
+async function paste(page: Page, text: string): Promise<void> {
+  await page.user.paste(text)
+  await page.runUntil(() => !page.api.state().playing)
+}
+
+const readKeys = async (page: Page) => (await page.call((api) => api.act('etcdctl get "" --prefix'))).stdout
+
+test.each([
+  ['a here-string', `etcdctl txn <<<'${TRANSACTION}'\n`],
+  ['a here-document', `txn <<EOF\r\n${TRANSACTION.replaceAll('\n', '\r\n')}EOF\r\n`],
+  ['lines of input', `txn -i\n${TRANSACTION}`],
+])('a pasted transaction with %s runs one branch', async (_, text) => {
+  const page = await openConsole()
+  await enter(page, 'put city rome')
+  await paste(page, text)
+  expect(readItem(page, 'txn')).toContain('SUCCESS')
+  expect(await readKeys(page)).toBe('city\noslo\n')
+})
+
+test.each([
+  ['put a 1\nget a | jq\nput b 2\n', 2],
+  ['txn -i\n\nput a 1\n\n\nput b 2; put c 3\n', 6],
+  ['watch a\nput a <value>\n', 2],
+  ['set members=1\nput a 1\nput b 2 > out\n', 3],
+])('nothing of the paste %j runs, because of line %i', async (text, line) => {
+  const page = await openConsole()
+  await paste(page, text)
+  expect(page.getByText(new RegExp(`nothing ran, because of line ${line}: `))).toBeVisible()
+  expect(listItems(page)).toEqual([])
+  expect(page.api.state().members).toHaveLength(3)
+  expect(await readKeys(page)).toBe('')
+})
+
+test('an unfinished paste waits for its end, is recalled whole, and Ctrl-C discards it', async () => {
+  const page = await openConsole()
+  await paste(page, 'put a 1\nput b "x\n')
+  expect(page.getByText(/^Nothing has run yet/)).toHaveTextContent('put a 1 put b "x')
+  expect(listItems(page)).toEqual([])
+  await enter(page, 'y"')
+  await page.user.keyboard('{ArrowUp}')
+  expect(page.getByText(/^Nothing has run yet/)).toHaveTextContent('put b "x')
+  expect(getPrompt(page)).toHaveValue('y"')
+  await interrupt(page)
+  await paste(page, 'put c 3\nput d 4')
+  expect(getPrompt(page)).toHaveValue('put d 4')
+  await interrupt(page)
+  expect(page.queryByText(/^Nothing has run yet/)).toBeNull()
+  expect(await readKeys(page)).toBe('a\n1\nb\nx\ny\n')
+})
+
+test('act() runs all of its commands, or none', async () => {
+  const page = await openConsole()
+  const act = (text: string) => page.call((api) => api.act(text))
+  expect((await act('etcdctl put a 1\nbrew tea')).stderr).toContain('nothing ran, because of line 2')
+  expect(await act('etcdctl put b \\\n 2\netcdctl get "" --prefix\n')).toEqual({
+    stdout: 'OK\nb\n2\n',
+    stderr: '',
+    exit: 0,
+  })
+})

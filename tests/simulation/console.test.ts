@@ -129,17 +129,10 @@ test('pasted lines run in order, each after the previous one finishes', async ()
   ])
 })
 
-test('a session pasted from a tutorial runs, except for the lines that it names', async () => {
+test('a session pasted from a tutorial runs whole', async () => {
   const page = await atLeader()
-  await page.type(
-    '$ etcdctl put color red\n$ etcdctl get color -w json | jq\nput a 1; etcdctl put b 2\n$ get\u00a0"" --prefix',
-  )
-  expect((await page.shown()).map((shown) => shown.split(' → ')[1])).toEqual([
-    'OK\n0',
-    expect.stringContaining('remove "| jq"'),
-    expect.stringContaining('";" is not supported'),
-    'color\nred\n0',
-  ])
+  await page.type('$ export ETCDCTL_API=3\n$ sudo ./etcdctl put color \\\n  red\n$ get\u00a0"" --prefix')
+  expect((await page.shown()).map((shown) => shown.split(' → ')[1])).toEqual(['0', 'OK\n0', 'color\nred\n0'])
 })
 
 test('the lines of a released recording print what they did, also after it is saved again', async () => {
@@ -274,7 +267,8 @@ test('a line with several requests is one action, and another action in the midd
 
 test('a recording includes the typed lines, so its terminal looks the same when opened elsewhere', async () => {
   const page = await atLeader()
-  await page.type('watch a &\nput a 1\nendpoint hashkv --cluster\nno-such-command\nput "')
+  await page.type('watch a &\nput a 1\nendpoint hashkv --cluster\nno-such-command')
+  await page.type('put "', seconds(8))
   await page.type('lease grant 60', seconds(9))
   const shown = await page.shown(seconds(12))
   expect(shown.at(-2)).toMatch(/^put " → .*not closed\n2$/)

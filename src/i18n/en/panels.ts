@@ -12,6 +12,8 @@ export const consolePanel = {
   promptInput: 'Command input',
   placeholder: 'put key value',
   placeholderInput: 'a line of input; Ctrl-D ends it',
+  placeholderHeld: 'the rest of the command',
+  held: 'Nothing has run yet. Finish the command, or discard it with Ctrl-C.',
   placeholderWaits: 'runs after the command above finishes',
   run: 'Run',
   complete: 'Complete',

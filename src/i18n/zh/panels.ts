@@ -12,6 +12,8 @@ export const consolePanel: Catalog<'consolePanel'> = {
   promptInput: '给命令的输入',
   placeholder: 'put key value',
   placeholderInput: '输入一行；Ctrl-D 结束',
+  placeholderHeld: '命令的剩余部分',
+  held: '还没有执行任何命令。请把命令输入完，或按 Ctrl-C 放弃。',
   placeholderWaits: '等上一条命令结束再执行',
   run: '执行',
   complete: '补全',

@@ -8,7 +8,7 @@ import { type Pos, type SimMicros, comparePos, formatPos } from '../position.ts'
  * The recording version that this build writes. Raise it when the format changes or existing recordings would play
  * differently, and refresh the hashes in `tests/recordings`. A new format also needs a step in `src/migrations/recording.ts`.
  */
-export const RECORDING_VERSION = 6
+export const RECORDING_VERSION = 7
 
 /** The version of etcdscope. Links record which version created them. */
 export const ETCDSCOPE_VERSION = '2.0.0'

@@ -108,11 +108,19 @@ export class LabScriptRunner {
   /** Counts the leading lines that configured this cluster. Together they change nothing, even if one alone would. */
   private countSetupLines(script: readonly LabScriptLine[]): number {
     const { config, seed } = this.sim
-    const opening = parseLabScriptHeader(script.map(({ text }) => text).join('\n'), config)
+    const first = script.findIndex(({ action }) => action.kind !== 'set')
+    const count = first < 0 ? script.length : first
+    const opening = parseLabScriptHeader(
+      script
+        .slice(0, count)
+        .map(({ text }) => text)
+        .join('\n'),
+      config,
+    )
     return opening.ok &&
       (opening.value.seed ?? seed) === seed &&
       JSON.stringify(opening.value.config) === JSON.stringify(config)
-      ? opening.value.lines
+      ? count
       : 0
   }
 

@@ -23,7 +23,7 @@ etcdctl get k --prefix --print-value-only`)
 })
 
 test.each([
-  ['etcdctl txn <<EOF', "a here-document is not supported: use printf '…' | etcdctl …"],
+  ['etcdctl txn <<EOF', 'the here-document is not closed: a line with EOF is missing'],
   ['etcdctl txn <<< &', "usage: etcdctl … <<< '…'"],
 ])('rejects %s', (line, error) => {
   expect(parseLabLine(line, 1)).toEqual({ ok: false, error })

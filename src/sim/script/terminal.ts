@@ -1,8 +1,8 @@
-import { ok, type Result } from '../../base/result.ts'
+import type { Result } from '../../base/result.ts'
 import type { Name } from '../../model/name.ts'
 import type { Input } from '../../model/input/input.ts'
-import { isLabVerb, parseLabLine, type LabScriptLine } from '../../story/script/lab-script.ts'
-import { splitLabLine } from '../../story/script/lab-words.ts'
+import { parseLabLine, type LabScriptLine } from '../../story/script/lab-script.ts'
+import { parseTerminalLine } from '../../story/script/terminal-line.ts'
 import type { Pos, SimMicros } from '../../model/position.ts'
 import { CTRL_D, CTRL_C, CTRL_Z } from '../../model/panels/console.ts'
 import type { Simulation } from '../cluster/simulation.ts'
@@ -250,14 +250,4 @@ export class SimTerminal {
 
 function isBlank(text: string): boolean {
   return text.trim() === ''
-}
-
-/** Parses a line typed by the user, who may omit the leading `etcdctl`. */
-export function parseTerminalLine(text: string): Result<LabScriptLine> {
-  const { command } = splitLabLine(text)
-  const verb = /^[^ |&]*/.exec(command)?.[0] ?? ''
-  // A verb in capitals is an error that suggests the right one.
-  const isFullCommand = command === '' || isLabVerb(verb) || isLabVerb(verb.toLowerCase())
-  const line = parseLabLine(isFullCommand ? text : `etcdctl ${command}`, 1)
-  return line.ok ? ok({ ...line.value, text }) : line
 }

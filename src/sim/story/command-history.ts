@@ -4,7 +4,8 @@ import type { SimMicros } from '../../model/position.ts'
 import type { LabScriptLine } from '../../story/script/lab-script.ts'
 import { labWordToLiteral } from '../../story/script/lab-words.ts'
 import type { TypedCommandResult } from '../../story/conditions/moment.ts'
-import { parseTerminalLine, SimTerminal } from '../script/terminal.ts'
+import { parseTerminalLine } from '../../story/script/terminal-line.ts'
+import { SimTerminal } from '../script/terminal.ts'
 import type { Simulation } from '../cluster/simulation.ts'
 
 interface TypedEntry extends TypedCommandResult {

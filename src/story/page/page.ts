@@ -13,9 +13,12 @@ export interface ProseSpan {
 
 export type StoryProse = readonly ProseSpan[]
 
-/** One line of a `lab` block, with its 1-based line number in the page. */
+/** One command of a `lab` block, with the 1-based number of its first line in the page. */
 export interface LabBlockLine {
+  /** The first line, trimmed. */
   readonly text: string
+  /** The rest of a command that spans lines. Migrations do not see it, because it has only had today's meaning. */
+  readonly continuation?: string
   readonly line: number
 }
 

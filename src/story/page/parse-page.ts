@@ -1,5 +1,6 @@
 import type { Token, Tokens } from 'marked'
 
+import { splitLabCommands } from '../script/lab-commands.ts'
 import { ok, err, type Result } from '../../base/result.ts'
 import { getOwn } from '../../base/get-own.ts'
 import { STORY_VERSION } from '../../migrations/story.ts'
@@ -11,6 +12,7 @@ import {
   proseToText,
   type StoryMarkdownBlock,
   type LabBlock,
+  type LabBlockLine,
   type StoryListItem,
   type ParsedStoryPage,
   type StoryErrorInfo,
@@ -188,13 +190,27 @@ function codeOf({ raw, lang = '', text }: Tokens.Code, line: number): StoryMarkd
   const swallowed = name === 'lab' && lines.slice(1, -1).some((one) => one.trim().startsWith(fence))
   if (!isClosed || swallowed)
     throw new StoryError(line, `this block is not closed: a line with ${fence} is missing`)
+  const indentation = new RegExp(`^ {0,${raw.indexOf(fence)}}`)
   return name === 'lab'
-    ? labOf(lines.slice(1, -1), marks.join(' '), line)
+    ? labOf(
+        lines.slice(1, -1).map((one) => one.replace(indentation, '')),
+        marks.join(' '),
+        line,
+      )
     : { kind: 'code', line, text, language: name }
 }
 
+/** Matches the lines that can continue as in a shell. In others, such as a `button`, an apostrophe is part of the prose. */
+const SHELL_COMMAND =
+  /^(?:(?:at|after)\s+\S+\s+)?(?:ETCD|(?:(?:\S*\/)?etcd(?:ctl|utl)?|sudo|as|echo|printf|cat|start|restart|set(?!\s+logs=[^"']))\s)/
+
 function labOf(lines: readonly string[], named: string, line: number): LabBlock {
-  const script = lines.map((text, i) => ({ text: text.trim(), line: line + 1 + i }))
+  const commands = splitLabCommands(lines.join('\n'), (first) => SHELL_COMMAND.test(first))
+  const script = commands.map(({ text: written, lineNumber }): LabBlockLine => {
+    const [first = ''] = written.split('\n', 1)
+    const continuation = written.slice(first.trimEnd().length)
+    return { text: first.trim(), line: line + lineNumber, ...(written !== first && { continuation }) }
+  })
   const block = { kind: 'lab', line, lines: script.filter(({ text }) => text !== '') } as const
   if (named.startsWith('if ')) return { ...block, modifier: null, onlyFor: named.split(' ').slice(1) }
   const modifier = LAB_BLOCK_MODIFIERS.find((one) => one === named) ?? null

@@ -3,7 +3,8 @@ import { parseDurationToMicros, type SimMicros } from '../../model/position.ts'
 import { resolveSettingKey } from '../../model/recording/setting-names.ts'
 import { CLUSTER_SETTING_KEYS } from '../../model/recording/settings.ts'
 import { WAIT_FOR_ENTRY, parseLabLine, type LabScriptLine } from '../script/lab-script.ts'
-import { labWordToLiteral, splitLabLine, tokenizeLabLine } from '../script/lab-words.ts'
+import { splitLabLine } from '../script/lab-commands.ts'
+import { labWordToLiteral, tokenizeLabLine } from '../script/lab-words.ts'
 import { parseSeedAssignment } from '../script/script-header.ts'
 import {
   parseStoryCondition,
@@ -70,8 +71,12 @@ const LAB_WAIT_FORMS = /^wait until (leader|healthy|committed)$/
 const ANY_MEMBER = /^(somebody|everybody|nobody)$/
 
 /** Parses one line of a `lab` block, or returns null for a comment. Throws `StoryError` if it is invalid. */
-export function parseStoryLine({ text: typed, line }: LabBlockLine): ParsedStoryLine | null {
-  const { command, comment } = splitLabLine(typed)
+export function parseStoryLine({
+  text: typed,
+  continuation = '',
+  line,
+}: LabBlockLine): ParsedStoryLine | null {
+  const { command, comment } = splitLabLine(typed + continuation)
   const text = command.trim()
   if (text === '') return null
   try {

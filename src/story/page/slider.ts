@@ -79,6 +79,10 @@ export function selectSliderBlocks(
     ...part,
     text: fillInSliderValue(part.text, name, value),
   })
+  const fillInLine = ({ continuation, ...line }: LabBlockLine): LabBlockLine => ({
+    ...fillIn(line),
+    ...(continuation !== undefined && { continuation: fillInSliderValue(continuation, name, value) }),
+  })
   const fillInProse = <T extends { readonly prose: StoryProse }>(part: T): T => ({
     ...part,
     prose: part.prose.map(fillIn),
@@ -89,7 +93,7 @@ export function selectSliderBlocks(
     if (block.kind === 'heading') applies = true
     if (!applies) return []
     if (block.kind === 'lab')
-      return { ...block, lines: block.lines.filter((one) => !isSliderLine(one)).map(fillIn) }
+      return { ...block, lines: block.lines.filter((one) => !isSliderLine(one)).map(fillInLine) }
     if (block.kind !== 'list') return 'prose' in block ? fillInProse(block) : block
     const items = block.items.map((item) => ({
       ...fillInProse(item),

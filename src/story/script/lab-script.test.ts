@@ -218,7 +218,7 @@ test.each([
   ['etcdctl put k v & get k', '"&" is allowed only at the end'],
   ['etcdctl get a | wc', 'a pipe'],
   ['echo & touch a | etcdctl put a', "usage: echo '…' | etcdctl"],
-  ['echo << a | etcdctl put a', "usage: echo '…' | etcdctl"],
+  ['echo <<< a | etcdctl put a', "usage: echo '…' | etcdctl"],
   ['echo a | wc', "usage: echo '…' | etcdctl"],
   ['as n1 etcdctl get a', 'with c1 to c9'],
   ['as c2 get a', 'usage: as c2 etcdctl'],

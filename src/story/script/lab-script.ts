@@ -5,11 +5,11 @@ import { LAB_INPUT_VERBS, parseLabLineToInput } from '../../model/input/input-li
 import { resolveSettingKey, validateSetArguments } from '../../model/recording/setting-names.ts'
 import type { Name } from '../../model/name.ts'
 import type { Input } from '../../model/input/input.ts'
+import { splitLabCommands, splitLabLine } from './lab-commands.ts'
 import {
   formatLabTokens,
   labWordToLiteral,
   parseRevisionVariable,
-  splitLabLine,
   tokenizeLabLine,
   validateScriptLength,
   type LabToken,
@@ -108,7 +108,7 @@ export const LAB_VERBS: readonly string[] = ['as', SERVER, ...Object.keys(VERBS)
 
 /** Returns whether a line that starts with this word is meant as lab script, valid or not. */
 export function isLabVerb(word: string): boolean {
-  return beginsCommand(word) || ['printf', 'echo', ...LAB_VERBS].includes(word)
+  return beginsCommand(word) || ['printf', 'echo', 'cat', 'export', ...LAB_VERBS].includes(word)
 }
 
 /** Returns whether a command's arguments have `$rev`. */
@@ -117,7 +117,7 @@ export function usesCurrentRevision({ action }: LabScriptLine): boolean {
   return parts.some((part) => typeof part !== 'string' && parseRevisionVariable(part.variable) !== null)
 }
 
-/** Parses one lab script line. An error has no line number, and may suggest one of the caller's `otherVerbs`. */
+/** Parses one command, which may span lines. An error has no line number, and may suggest one of the caller's `otherVerbs`. */
 export function parseLabLine(
   text: string,
   lineNumber: number,
@@ -128,7 +128,9 @@ export function parseLabLine(
   const action = parseAction(tokens.value, otherVerbs)
   if (!action.ok) return action
   const { command, comment } = splitLabLine(text)
-  return ok({ lineNumber, text: (command + comment).trim(), action: action.value })
+  // After a here-document, a comment would become part of its delimiter.
+  const shown = command.includes('\n') ? command : command + comment
+  return ok({ lineNumber, text: shown.trim(), action: action.value })
 }
 
 /**
@@ -139,9 +141,9 @@ export function parseLabScript(text: string): Result<readonly LabScriptLine[]> {
   const tooLong = validateScriptLength(text)
   if (tooLong !== null) return err(tooLong)
   const lines: LabScriptLine[] = []
-  for (const [i, source] of text.split('\n').entries()) {
-    const line = parseLabLine(source, i + 1)
-    if (!line.ok) return err(`line ${i + 1}: ${line.error}`)
+  for (const { text: source, lineNumber } of splitLabCommands(text)) {
+    const line = parseLabLine(source, lineNumber)
+    if (!line.ok) return err(`line ${lineNumber}: ${line.error}`)
     if (line.value.action.kind !== 'nothing') lines.push(line.value)
   }
   return ok(lines)
@@ -153,7 +155,8 @@ function parseAction(tokens: readonly LabToken[], otherVerbs: readonly string[])
   const verb = first.kind === 'word' ? labWordToLiteral(first.word) : first.text
   if (beginsCommand(verb)) return parseCommand(tokens, null)
   if (verb === 'printf' || verb === 'echo') return parsePipe(verb, tokens)
-  if (verb === 'export') return err(USE_BUILT_IN_VARIABLES)
+  if (verb === 'cat') return parseCat(tokens)
+  if (verb === 'export') return parseExport(tokens)
   if (verb === null) return err('a line must start with a verb')
   if (STORY_ONLY_VERBS.includes(verb)) return err(`"${verb}" works only ${IN_STORY}`)
   if (!LAB_VERBS.includes(verb))
@@ -174,7 +177,8 @@ function parseAction(tokens: readonly LabToken[], otherVerbs: readonly string[])
 
 /**
  * Parses a command with its optional prefixes: `as c2` selects the client, and a variable such as
- * `ETCDCTL_WRITE_OUT=json` sets the matching flag. ETCDCTL_API is ignored, since only v3 exists.
+ * `ETCDCTL_WRITE_OUT=json` sets the matching flag. ETCDCTL_API is ignored, since only v3 exists. So are `sudo` and the
+ * program's directory.
  */
 function parseCommand(tokens: readonly LabToken[], stdin: LabShellWord | null): Parsed {
   const flags: LabShellWord[] = []
@@ -183,10 +187,10 @@ function parseCommand(tokens: readonly LabToken[], stdin: LabShellWord | null): 
   for (let i = 0; i < tokens.length; i++) {
     const word = wordAt(tokens, i)
     const [, ctl, name = '', value = ''] = VARIABLE.exec(word ?? '') ?? []
-    const tool = ETCD_TOOLS.find((one) => one === word)
+    const tool = ETCD_TOOLS.find((one) => one === programName(word))
     // ETCDCTL_ variables apply only to etcdctl, not to etcdutl.
     const toolFlags = tool === 'etcdctl' ? flags : []
-    if (word === SERVER && flags.length === 0 && stdin === null)
+    if (programName(word) === SERVER && flags.length === 0 && stdin === null)
       return parseServerCommand(tokens.slice(i + 1), client, variables)
     if (tool !== undefined && variables.size === 0)
       return etcdctl(tokens.slice(i + 1), { tool, client, flags: toolFlags, stdin })
@@ -196,6 +200,9 @@ function parseCommand(tokens: readonly LabToken[], stdin: LabShellWord | null): 
     } else if (name !== '') {
       if (ctl === undefined) variables.set(name, value)
       else if (name !== 'API') flags.push([`--${name.toLowerCase().replaceAll('_', '-')}=${value}`])
+    } else if (word === 'sudo') {
+      if (wordAt(tokens, i + 1) === '-E') i++
+      if (!beginsCommand(wordAt(tokens, i + 1))) return err('usage: sudo etcdctl …')
     } else break
   }
   return err(
@@ -206,9 +213,36 @@ function parseCommand(tokens: readonly LabToken[], stdin: LabShellWord | null): 
 }
 
 function beginsCommand(word: string | null): boolean {
-  return (
-    ETCD_TOOLS.some((tool) => tool === word) || word === SERVER || word === 'as' || VARIABLE.test(word ?? '')
-  )
+  const isProgram = [...ETCD_TOOLS, SERVER].includes(programName(word))
+  return isProgram || word === 'as' || word === 'sudo' || VARIABLE.test(word ?? '')
+}
+
+/** Returns the last part of a path, such as `etcdctl` for `./bin/etcdctl`. */
+function programName(word: string | null): string {
+  return word === null || word.includes('=') ? '' : word.slice(word.lastIndexOf('/') + 1)
+}
+
+/** Accepts `export ETCDCTL_API=3`, which changes nothing. Any other variable would be forgotten by the next line. */
+function parseExport(tokens: readonly LabToken[]): Parsed {
+  const assignments = tokens.slice(1).map((_, i) => wordAt(tokens, i + 1) ?? '')
+  const other = assignments.find((one) => one !== 'ETCDCTL_API=3')
+  if (other === undefined && assignments.length > 0) return ok({ kind: 'nothing' })
+  if (other?.startsWith('ETCDCTL_API=') === true) return err('only the v3 API exists: write ETCDCTL_API=3')
+  const [, ctl, name] = VARIABLE.exec(other ?? '') ?? []
+  if (name === undefined) return err(USE_BUILT_IN_VARIABLES)
+  const example = ctl === undefined ? `ETCD_${name}=… etcd` : `ETCDCTL_${name}=… etcdctl`
+  return err(`a script cannot export variables: write this one before each command, like this: ${example} …`)
+}
+
+/** Parses `cat <<EOF | etcdctl …`, whose here-document the tokenizer has turned into `<<<` and a word. */
+function parseCat(tokens: readonly LabToken[]): Parsed {
+  const bar = tokens.findIndex((token) => token.kind === 'operator' && token.text === '|')
+  const input = tokens.slice(1, Math.max(1, bar))
+  const command = tokens.slice(bar + 1)
+  const isRedirection = input[0]?.kind === 'operator' && input.length === (input[0].text === '<<<' ? 2 : 1)
+  if (!isRedirection || !beginsCommand(wordAt(command, 0))) return err('usage: cat <<EOF | etcdctl …')
+  const [, text] = input
+  return parseCommand(command, text?.kind === 'word' ? withLease([...text.word, '\n']) : [''])
 }
 
 /** Parses a server command such as `etcd --name n4 …`, which always runs in the background. */
@@ -253,7 +287,6 @@ function etcdctl(
         `a pipe works only from printf or echo into etcdctl: remove "${formatLabTokens([token, ...rest.slice(0, 1)])}" and all that follows`,
       )
     else if (token.text === '&') return err('"&" is allowed only at the end of a line')
-    else if (token.text === '<<') return err("a here-document is not supported: use printf '…' | etcdctl …")
     else if (token.text === '</dev/null') stdin = ['']
     else {
       const text = rest.shift()
@@ -264,7 +297,7 @@ function etcdctl(
   return ok({ kind: 'etcdctl', tool: how.tool, client: how.client, argv, stdin, background })
 }
 
-/** Parses `printf '…' | etcdctl …` or `echo … | etcdctl …`, the only pipes that lab script supports. */
+/** Parses `printf '…' | etcdctl …` or `echo … | etcdctl …`. */
 function parsePipe(verb: 'printf' | 'echo', tokens: readonly LabToken[]): Parsed {
   const bar = tokens.findIndex((token) => token.kind === 'operator' && token.text === '|')
   const words = tokens

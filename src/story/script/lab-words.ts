@@ -2,6 +2,7 @@ import { quote as quoteWord } from 'shlex'
 
 import { HOST_NAME, isHostName } from '../../model/input/member-name.ts'
 import { ok, err, type Result } from '../../base/result.ts'
+import { HERE_DOCUMENT, type HereDocument, scanFirstCommand } from './lab-commands.ts'
 import { describeTypographicQuote, describeUnsupportedSyntax } from './unsupported-syntax.ts'
 
 /**
@@ -12,7 +13,7 @@ export type LabShellWord = readonly (string | { readonly variable: string })[]
 
 export type LabToken =
   | { readonly kind: 'word'; readonly word: LabShellWord }
-  | { readonly kind: 'operator'; readonly text: '|' | '&' | '<<<' | '<<' | '</dev/null' }
+  | { readonly kind: 'operator'; readonly text: '|' | '&' | '<<<' | '</dev/null' }
 
 export const MAX_SCRIPT_LENGTH = 1_000_000
 const MAX_WORDS_PER_LINE = 4096
@@ -27,48 +28,16 @@ const LEADING_NAME = new RegExp(`^${HOST_NAME.source}`)
 /** The redirections of stdin. */
 const STDIN_REDIRECTION = /^(?:<<<?|< *\/dev\/null(?![^\s|&]))/
 
-/** The prompts of common shells. A bare `#` is not one, because it begins a comment. */
-const PROMPTS = [
-  // $, bash-5.2$ and ~/etcd $
-  /(?:[a-z]{0,4}sh-[\d.]{1,8}|[~/][\w./-]{0,99}\s?)?[$%>\u276f\uff04]/,
-  // bash-5.2# and / #
-  /(?:[a-z]{0,4}sh-[\d.]{1,8}|[~/][\w./-]{0,99}\s?)#/,
-  // root@cp-1:~#, ana@mac etcd % and [root@cp-1 ~]#
-  /\[?[\w.-]{1,32}@[\w.-]{1,64}(?:[:\s][^\s$#%]{1,99})?\s?[$#%]/,
-  // PS C:\etcd>
-  /(?:PS\s)?(?:[A-Z]:\\|\/)[^>]{0,99}>/,
-]
-/** Matches a line's indentation and its prompt, which may follow the name of an environment, such as `(base)`. */
-const LEADING_PROMPT = new RegExp(
-  `^\\s*(?:\\([\\w.-]{1,32}\\)\\s)?(?:${PROMPTS.map(({ source }) => source).join('|')})(?:\\s+|$)`,
-)
-
-/** Matches an escape, a quoted text, or a character that ends a word. */
-const QUOTED_OR_SEPARATOR = /\\.|'[^']*'?|"(?:[^"\\]|\\.)*"?|[\s|&]/gs
-
 /**
- * Splits a line at its comment, which begins with an unquoted `#` at the start of a word. The command has no leading prompt or
- * indentation, and its unquoted tabs and other spaces are plain ones.
- */
-export function splitLabLine(line: string): { readonly command: string; readonly comment: string } {
-  const text = line.replace(LEADING_PROMPT, '').trimStart()
-  if (text.startsWith('#')) return { command: '', comment: text }
-  let [command, end] = ['', 0]
-  for (const { 0: match, index } of text.matchAll(QUOTED_OR_SEPARATOR)) {
-    command += text.slice(end, index) + (/^\s$/.test(match) ? ' ' : match)
-    end = index + match.length
-    if (/^[\s|&]$/.test(match) && text.charAt(end) === '#') return { command, comment: text.slice(end) }
-  }
-  return { command: command + text.slice(end), comment: '' }
-}
-
-/**
- * Tokenizes the command of a line (`splitLabLine`) like a POSIX shell, with `$name` as the only expansion. Single quotes are
+ * Tokenizes one command (`splitLabCommands`) like a POSIX shell, with `$name` as the only expansion. Single quotes are
  * literal, double quotes interpret only `\` and `$`, and a backslash escapes the next character. Unquoted `|` and `&` are
- * separate tokens, and so is a redirection of stdin at the start of a word. Other shell syntax is an error.
+ * separate tokens, and so is a redirection of stdin at the start of a word. A here-document becomes `<<<` and its text.
+ * Other shell syntax is an error.
  */
 export function tokenizeLabLine(typed: string): Result<readonly LabToken[]> {
-  const line = splitLabLine(typed).command
+  const { words: line, hereDocument, isOpen, hasMore } = scanFirstCommand(typed)
+  if (hasMore) return err('expected one command, and found several lines')
+  let unread = hereDocument
   const tokens: LabToken[] = []
   let parts: (string | { variable: string })[] | null = null
   const add = (text: string): void => {
@@ -98,7 +67,7 @@ export function tokenizeLabLine(typed: string): Result<readonly LabToken[]> {
       add(special ? next : c)
       if (special) i++
     } else if (c === '\\') {
-      if (next === '') return err('the line ends in a backslash: write the whole command on one line')
+      if (next === '') return err('the last line ends in a backslash: add the rest of the command')
       add(next)
       i++
     } else if (variable !== undefined && isHostName(variable)) {
@@ -113,9 +82,20 @@ export function tokenizeLabLine(typed: string): Result<readonly LabToken[]> {
     else if (c === '|' || c === '&') {
       end()
       tokens.push({ kind: 'operator', text: c })
+    } else if (redirection === '<<') {
+      const [opening] = HERE_DOCUMENT.exec(line.slice(i)) ?? []
+      if (opening === undefined || (hereDocument === null && !isOpen))
+        return err('usage: <<EOF, then the lines of input, and then a line with EOF')
+      if (hereDocument !== null && unread === null) return err('a command has at most one here-document')
+      if (unread !== null && isOpen)
+        return err(`the here-document is not closed: a line with ${unread.delimiter} is missing`)
+      const input = unread === null ? ok([]) : tokenizeHereDocument(unread)
+      if (!input.ok) return input
+      tokens.push(...input.value)
+      unread = null
+      i += opening.length - 1
     } else if (redirection !== undefined) {
-      const text = redirection === '<<<' || redirection === '<<' ? redirection : '</dev/null'
-      tokens.push({ kind: 'operator', text })
+      tokens.push({ kind: 'operator', text: redirection === '<<<' ? redirection : '</dev/null' })
       i += redirection.length - 1
     } else add(c)
   }
@@ -123,6 +103,30 @@ export function tokenizeLabLine(typed: string): Result<readonly LabToken[]> {
     return err(describeTypographicQuote(line.slice(line.lastIndexOf(quote))) ?? `a ${quote} is not closed`)
   end()
   return ok(tokens)
+}
+
+/** Matches what a shell interprets in a here-document: an escape, a variable, or a substitution. */
+const HERE_DOCUMENT_SYNTAX = new RegExp(`\\\\([\\\\$\`\\n])|\\$(${HOST_NAME.source})|\`|\\$[({]`, 'g')
+
+/** Returns the redirection that gives a command the same input as a here-document. */
+function tokenizeHereDocument({ lines, isLiteral }: HereDocument): Result<readonly LabToken[]> {
+  if (lines.length === 0) return ok([{ kind: 'operator', text: '</dev/null' }])
+  const text = lines.join('\n')
+  const word: LabShellWord[number][] = []
+  let end = 0
+  for (const { 0: match, 1: escaped, 2: variable, index } of isLiteral
+    ? []
+    : text.matchAll(HERE_DOCUMENT_SYNTAX)) {
+    word.push(text.slice(end, index))
+    end = index + match.length
+    if (escaped !== undefined) word.push(escaped === '\n' ? '' : escaped)
+    else if (variable !== undefined) word.push(isHostName(variable) ? { variable } : match)
+    else return err(`"${match}" is not supported in a here-document: write <<'EOF' if it is text`)
+  }
+  return ok([
+    { kind: 'operator', text: '<<<' },
+    { kind: 'word', word: [...word, text.slice(end)] },
+  ])
 }
 
 /** Returns how far before the current revision a variable is: 0 for `$rev`, 2 for `$rev-2`. Null for any other variable. */

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 
-import { parseTerminalLine } from '../../sim/script/terminal.ts'
 import { StoryError } from '../page/page.ts'
 import { parseStoryLine } from '../page/script-line.ts'
 import { parseLabLine, type LabScriptAction } from './lab-script.ts'
+import { parseTerminalLine } from './terminal-line.ts'
 
 /** Returns a line's action or error in a script, in the console and in a story. */
 function parseEverywhere(text: string): readonly (LabScriptAction | string | undefined)[] {

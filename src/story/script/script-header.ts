@@ -2,6 +2,7 @@ import { ok, err, type Result } from '../../base/result.ts'
 import type { ClusterConfig } from '../../model/recording/config.ts'
 import { validateSetArguments } from '../../model/recording/setting-names.ts'
 import { applyKeyValueSetting } from '../../model/recording/settings.ts'
+import { splitLabCommands } from './lab-commands.ts'
 import { labWordToLiteral, tokenizeLabLine, validateScriptLength } from './lab-words.ts'
 
 /** The cluster size of a script that sets none. The playground has five members. */
@@ -26,24 +27,23 @@ export function parseSeedAssignment(assignment: string): Result<number> | null {
 export function parseLabScriptHeader(script: string, config: ClusterConfig): Result<LabScriptHeader> {
   const tooLong = validateScriptLength(script)
   if (tooLong !== null) return err(tooLong)
-  const lines = script.split('\n')
   let current = config
   let seed: number | undefined
-  for (const [i, line] of lines.entries()) {
-    const words = tokenizeLabLine(line)
+  for (const { text, lineNumber } of splitLabCommands(script)) {
+    const words = tokenizeLabLine(text)
     const [verb, ...args] = words.ok
       ? words.value.map((token) => (token.kind === 'word' ? labWordToLiteral(token.word) : token.text))
       : ['?']
     if (verb === undefined) continue
-    if (verb !== 'set') return ok({ config: current, seed, lines: i })
+    if (verb !== 'set') return ok({ config: current, seed, lines: lineNumber - 1 })
     const error = validateSetArguments(args.map((arg) => arg ?? '$'))
     const next =
       error === null
         ? (parseSeedAssignment(args.join()) ?? applyKeyValueSetting(current, args.join()))
         : err(error)
-    if (!next.ok) return err(`line ${i + 1}: ${next.error}`)
+    if (!next.ok) return err(`line ${lineNumber}: ${next.error}`)
     if (typeof next.value === 'number') seed = next.value
     else current = next.value
   }
-  return ok({ config: current, seed, lines: lines.length })
+  return ok({ config: current, seed, lines: script.split('\n').length })
 }

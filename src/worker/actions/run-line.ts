@@ -2,7 +2,9 @@ import { defined } from '../../base/assert.ts'
 import { ok, err, type Result } from '../../base/result.ts'
 import { EXIT_TIMED_OUT, STOPPED_EARLY, TIMED_OUT } from '../../sim/script/lab-runner.ts'
 import { getLineTimeLimit } from '../../sim/script/lab-line-executor.ts'
-import { parseTerminalLine, type TerminalLine } from '../../sim/script/terminal.ts'
+import type { TerminalLine } from '../../sim/script/terminal.ts'
+import { splitLabCommands } from '../../story/script/lab-commands.ts'
+import { parseTerminalLine, validateCommands } from '../../story/script/terminal-line.ts'
 import type { Input } from '../../model/input/input.ts'
 import { type LabScriptAction, parseLabLine } from '../../story/script/lab-script.ts'
 import {
@@ -36,7 +38,7 @@ export interface CommandLineOutcome {
 
 /**
  * `watch`: the playhead stays where the line was typed, and playback shows its effects. `typed`: the text comes from
- * the console and may be several lines, control keys or stdin; otherwise it is one lab-script line that runs alongside
+ * the console and may be several commands, control keys or stdin; otherwise it is one lab-script command that runs alongside
  * the console. `isScheduled`: the line does not wait its turn.
  */
 export interface RunConsoleLineOptions {
@@ -52,7 +54,8 @@ const PAST_THE_HOUR: Result<never, UserError> = err({ why: 'line-too-late' })
 
 /**
  * Runs command lines at position `at`, where the recording is `prefix`, along with `backlog`, and returns the new
- * recording. Does not move the run. Fails if a line would end after the run's limit of an hour.
+ * recording. Does not move the run. Fails if a line would end after the run's limit of an hour, or if one of
+ * several commands cannot be parsed.
  */
 export function runConsoleLine(
   run: SeekableRun,
@@ -63,7 +66,8 @@ export function runConsoleLine(
   options: RunConsoleLineOptions,
 ): Result<CommandLineOutcome, UserError> {
   const { watch, typed = false, isScheduled = false } = options
-  const texts = text.split('\n')
+  const commands = splitLabCommands(text)
+  const texts = commands.map((command) => command.text)
   if (texts.some(({ length }) => length > MAX_COMMAND_LENGTH))
     return fail(`a line has at most ${MAX_COMMAND_LENGTH} characters`)
   const transcript = ConsoleTranscript.of(run)
@@ -84,7 +88,19 @@ export function runConsoleLine(
     }))
     backlog.add(tasks)
     const task = defined(tasks[0], 'a text has a first line')
-    const { recording, pos, line } = transcript.continueWithBacklog(prefix, at, backlog, { task })
+    const {
+      recording,
+      pos,
+      line,
+      unread = [],
+    } = transcript.continueWithBacklog(prefix, at, backlog, { task })
+    // Only playing shows which lines are the input of a command such as `txn -i`, and so need not be lab script.
+    const shellLines = new Set(unread)
+    const error = validateCommands(
+      commands.filter((command) => shellLines.has(command.text)),
+      true,
+    )
+    if (commands.length > 1 && error !== null) return fail(error)
     // The first line may have waited its turn.
     if (waitsPastTheHour(line?.startedAt ?? at, actions)) return PAST_THE_HOUR
     return ok({

@@ -40,6 +40,8 @@ export interface ConsoleContinueResult {
   readonly timedOut?: boolean
   /** Whether a command has created an input. */
   readonly hasCommandInputs?: boolean
+  /** The texts of the task's line and of those after it, except those that a command has read as its input. */
+  readonly unread?: readonly string[]
 }
 
 /** A period of the run during which the terminal was active. */
@@ -161,7 +163,8 @@ export class ConsoleTranscript {
     backlog.run(runner)
     const recording = withInputs(this.finish(period, prefix, future, typed), backlog.unsimulated)
     const hasCommandInputs = run.newInputs.length > future.made + taskInputs
-    return { recording, pos, line: toEnd ? awaited : run.line(index), timedOut, hasCommandInputs }
+    const unread = run.lines.slice(index).flatMap(({ text, readAt }) => (readAt === null ? [text] : []))
+    return { recording, pos, line: toEnd ? awaited : run.line(index), timedOut, hasCommandInputs, unread }
   }
 
   /** Goes to `at`, where the recording is `prefix`, and returns the period that is open there. */

@@ -7,7 +7,8 @@ import { err, ok, type Result } from '../../../base/result.ts'
 import { formatInputAsLabLine } from '../../../model/input/input-line.ts'
 import { isRemoteTraffic } from '../../../model/input/remote-traffic.ts'
 import { formatSimTime } from '../../../model/position.ts'
-import { parseLabLine } from '../../../story/script/lab-script.ts'
+import { splitLabCommands } from '../../../story/script/lab-commands.ts'
+import { type LabScriptLine, parseLabLine } from '../../../story/script/lab-script.ts'
 import { parseIntegerFlag, type ParsedArgs, usageError, type CommandIo } from '../../../node/cli/args.ts'
 import { parseCliRunPlan } from '../../../node/cli/run.ts'
 import { LOOPBACK_HOST } from '../../../node/loopback.ts'
@@ -103,15 +104,7 @@ To break it, click a member on the page, or type a lab-script line here, such as
  * end, such as a watch, moves to the background, because Ctrl-C would stop the whole cluster.
  */
 async function runStandardInput(cluster: LiveCluster, io: CommandIo): Promise<void> {
-  let lineNumber = 0
-  // Latin-1 keeps the bytes, so that an invalid one costs only its own line.
-  for await (const bytes of createInterface({ input: process.stdin.setEncoding('latin1') })) {
-    const text = decodeText(Buffer.from(bytes, 'latin1'))
-    lineNumber++
-    const line =
-      text === null
-        ? err(`line ${lineNumber} is not UTF-8 text: save it as UTF-8`)
-        : parseLabLine(text, lineNumber)
+  for await (const line of readCommands()) {
     if (!line.ok) {
       usageError(io, line.error)
       continue
@@ -122,6 +115,26 @@ async function runStandardInput(cluster: LiveCluster, io: CommandIo): Promise<vo
     if (action.kind !== 'etcdctl') await printed
     else if (!action.background) await Promise.race([printed, waitForBackground(cluster, running, io)])
   }
+}
+
+/** Yields each command of standard input as soon as its last line has arrived. */
+async function* readCommands(): AsyncGenerator<Result<LabScriptLine>> {
+  let lineNumber = 0
+  let lines: string[] = []
+  let error: string | null = null
+  const parse = (): Result<LabScriptLine> =>
+    error === null ? parseLabLine(lines.join('\n'), lineNumber - lines.length + 1) : err(error)
+  // Latin-1 keeps the bytes, so that an invalid one costs only its own command.
+  for await (const bytes of createInterface({ input: process.stdin.setEncoding('latin1') })) {
+    const text = decodeText(Buffer.from(bytes, 'latin1'))
+    lineNumber++
+    if (text === null) error ??= `line ${lineNumber} is not UTF-8 text: save it as UTF-8`
+    lines.push(text ?? bytes)
+    if (splitLabCommands(lines.join('\n')).at(-1)?.isOpen === true) continue
+    yield parse()
+    ;[lines, error] = [[], null]
+  }
+  if (lines.length > 0) yield parse()
 }
 
 /** Waits until a command has ended, listens to a stream, or has run for too long. Tells the user if it is still running. */

@@ -131,24 +131,22 @@ class LiveSession implements LiveRunSource, LiveSocketListener {
     return outcome
   }
 
-  /** Runs console input, whose output goes to the console, or a script's line, which waits for the one before. */
-  async runLines(lines: string, typed: boolean): ReturnType<LiveRunSource['runLines']> {
-    let output = Promise.resolve({ stdout: '', stderr: '', exit: 0 })
-    for (const text of lines.split('\n')) {
-      if (text.startsWith(CTRL_C)) {
-        const line = text === CTRL_C ? this.console.newestRunning() : Number(text.slice(1))
-        if (line !== undefined) await this.socket.request({ kind: 'interrupt', line })
-      } else if (![CTRL_D, CTRL_Z, ''].includes(text.trim())) {
-        if (!typed) await this.lastScriptOutput
-        const { line, ended } = this.console.add(text, this.session.currentPos())
-        const outcome = await this.apply({ kind: 'line', line, text })
-        if (!outcome.ok) this.console.fail(formatUserError(outcome.error), [line])
-        if (typed) continue
-        this.lastScriptOutput = ended
-        output = ended.then(({ stdout, stderr, exit }) => ({ stdout, stderr, exit: exit ?? 0 }))
-      }
+  /** Runs one command of the console, which shows its output, or of a script, which waits for the one before. */
+  async runLine(text: string, typed: boolean): ReturnType<LiveRunSource['runLine']> {
+    const none = { outputs: [Promise.resolve({ stdout: '', stderr: '', exit: 0 })] }
+    if (text.startsWith(CTRL_C)) {
+      const line = text === CTRL_C ? this.console.newestRunning() : Number(text.slice(1))
+      if (line !== undefined) await this.socket.request({ kind: 'interrupt', line })
+      return none
     }
-    return { outputs: [output] }
+    if ([CTRL_D, CTRL_Z, ''].includes(text.trim())) return none
+    if (!typed) await this.lastScriptOutput
+    const { line, ended } = this.console.add(text, this.session.currentPos())
+    const outcome = await this.apply({ kind: 'line', line, text })
+    if (!outcome.ok) this.console.fail(formatUserError(outcome.error), [line])
+    if (typed) return none
+    this.lastScriptOutput = ended
+    return { outputs: [ended.then(({ stdout, stderr, exit }) => ({ stdout, stderr, exit: exit ?? 0 }))] }
   }
 
   private get texts() {

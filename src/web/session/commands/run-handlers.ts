@@ -11,6 +11,7 @@ import type { WorkerResult } from '../../../model/protocol/messages.ts'
 import { parseRecording } from '../../../model/recording/recording-parse.ts'
 import { formatUserError } from '../../../model/errors/user-error-text.ts'
 import type { UserError } from '../../../model/errors/user-error.ts'
+import { splitLabCommands } from '../../../story/script/lab-commands.ts'
 import type { AppState, ClientFormFields } from '../store/app-state.ts'
 import { chooseContact, getFormTarget, nextSampleWrite, selectReadKey } from '../sample-requests.ts'
 import type { FirstRun, SessionParts } from '../session-parts.ts'
@@ -41,8 +42,8 @@ export function createRunHandlers(parts: SessionParts, first: FirstRun) {
     if (to === undefined) return notices.showError({ why: 'nobody-runs' })
     await act({ kind: 'client', client: USER_CLIENT_NAME, request, to: [to] })
   }
-  const runLine = async ({ text, typed, at, watch: wantsWatch }: Omit<Command<'runLine'>, 'type'>) => {
-    if (run.source !== null) return run.source.runLines(text, typed).finally(dismissInvitation)
+  const runLine = async ({ text, typed, at, watch: wantsWatch }: LineToRun) => {
+    if (run.source !== null) return run.source.runLine(text, typed).finally(dismissInvitation)
     const { version } = store.getState().run
     const isAwaited = !typed && at === undefined
     // A hidden tab plays nothing, so its caller would wait forever.
@@ -64,6 +65,21 @@ export function createRunHandlers(parts: SessionParts, first: FirstRun) {
       return { outputs: [watchedLines.watch(text, response.value, store.getState().run.version !== version)] }
     const { stdout, stderr, exit } = response.value
     return { outputs: [Promise.resolve({ stdout, stderr, exit })] }
+  }
+  /** Runs all commands of a text, or none if one cannot be parsed. Only the last is watched. */
+  const runLines = async (given: LineToRun) => {
+    // The worker splits the console's text, because it knows which lines a command reads as its input.
+    if (!given.text.includes('\n') || (given.typed && run.source === null)) return runLine(given)
+    const { validateCommands } = await import('../../../story/script/terminal-line.ts')
+    const commands = splitLabCommands(given.text).filter(({ text }) => text.trim() !== '')
+    const error = validateCommands(commands, given.typed)
+    if (error !== null) return { outputs: [Promise.resolve(toFailedOutput({ why: 'message', text: error }))] }
+    const outputs: Promise<LineOutput>[] = []
+    for (const [i, { text }] of commands.entries()) {
+      const watch = given.watch && i === commands.length - 1
+      outputs.push(...(await runLine({ ...given, text, watch })).outputs)
+    }
+    return { outputs: [Promise.all(outputs).then(joinOutputs)] }
   }
   const playScript = async (recording: unknown, script: string): Promise<WorkerResult<'play-script'>> => {
     const parsed = parseRecording(recording)
@@ -96,7 +112,7 @@ export function createRunHandlers(parts: SessionParts, first: FirstRun) {
       }
       return act(input.value)
     },
-    runLine,
+    runLine: runLines,
     undo: async () => {
       const { run: shown, kept } = store.getState()
       if (!shown.undoable && kept.whatIf !== undefined)
@@ -162,4 +178,12 @@ function separatePuts(at: Pos, [next]: readonly Input[], { run }: AppState): Pos
     (input) => input?.kind === 'client' && input.request.verb === 'put',
   )
   return arePuts && last?.pos.at === at.at ? posAtEndOfInstant(at.at + 1) : at
+}
+
+type LineToRun = Omit<Command<'runLine'>, 'type'>
+
+/** Joins the outputs of several commands. As in a shell, the exit code is that of the last. */
+function joinOutputs(outputs: readonly LineOutput[]): LineOutput {
+  const join = (stream: 'stdout' | 'stderr'): string => outputs.map((output) => output[stream]).join('')
+  return { stdout: join('stdout'), stderr: join('stderr'), exit: outputs.at(-1)?.exit ?? 0 }
 }

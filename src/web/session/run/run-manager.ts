@@ -45,7 +45,7 @@ export type LiveMove = 'go-live' | 'jump' | 'refresh' | 'leave'
 export interface LiveRunSource {
   perform(request: WorkerRequest<LiveActionKind>): Promise<WorkerResult<LiveActionKind>>
   /** Resolves once the lines have started. They end in real time, which must not hold up other commands. */
-  runLines(lines: string, typed: boolean): Promise<{ readonly outputs: readonly Promise<LineOutput>[] }>
+  runLine(text: string, typed: boolean): Promise<{ readonly outputs: readonly Promise<LineOutput>[] }>
   /** Handles the `moveLive` command. */
   move(move: LiveMove): Promise<void>
   /** Returns the console's lines, which are not part of a live run's recording. */

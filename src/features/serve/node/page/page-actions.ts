@@ -15,7 +15,7 @@ import {
   validateWithSchema,
 } from '../../../../model/input/schema.ts'
 import { type RecordedInput, MAX_COMMAND_LENGTH } from '../../../../model/recording/recording.ts'
-import { parseTerminalLine } from '../../../../sim/script/terminal.ts'
+import { parseTerminalLine } from '../../../../story/script/terminal-line.ts'
 import { isRedundantGoal, isRedundantInput } from '../../../../worker/actions/redundancy.ts'
 import { planGoal, validateGoal } from '../../../../worker/plan/planner.ts'
 import type {

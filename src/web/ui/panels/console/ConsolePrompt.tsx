@@ -16,6 +16,11 @@ import { usePlaybackHold } from '../../shared/session-hooks.ts'
 import styles from './ConsolePanel.module.css'
 import { Form } from '../../kit/Form.tsx'
 import { toLatinKey } from '../../../session/keymap.ts'
+import { splitLabCommands } from '../../../../story/script/lab-commands.ts'
+import { describeTypographicQuote } from '../../../../story/script/unsupported-syntax.ts'
+
+/** The prompt shows this many of the lines that wait to be sent, so that a long paste leaves room for the output. */
+const MAX_HELD_LINES = 8
 
 /**
  * The console's input line, with buttons for terminal keys. Playback is held while the user types a command.
@@ -33,6 +38,8 @@ export function ConsolePrompt({
   const session = useSession()
   const field = useRef<HTMLInputElement>(null)
   const [draft, setDraft] = useState('')
+  /** The lines before the draft, which run together with it: an unfinished command, or the start of a paste. */
+  const [held, setHeld] = useState<readonly string[]>([])
   const [historyOffset, setHistoryOffset] = useState(0)
   /** The line that was being typed when the user went back in the history. */
   const unsent = useRef('')
@@ -42,31 +49,43 @@ export function ConsolePrompt({
   const { next, endpoints } = consoleView
   const showsEndpoints = endpoints.length > 0 && (endpointsToggle ?? mentionsEndpoints(consoleView, draft))
   const open = consoleView.lines.some(({ startedAt, endedAt }) => startedAt !== null && endedAt === null)
-  usePlaybackHold(typing && draft !== '' && next === 'command')
+  usePlaybackHold(typing && (draft !== '' || held.length > 0) && next === 'command')
   useLayoutEffect(() => onConsoleFocusRequest(() => field.current?.focus()), [])
 
   const write = (text: string): void => {
     setDraft(text)
     setChoices(null)
   }
-  const run = (text: string): void => {
-    write('')
+  /** Replaces all that is not sent yet. The field shows the last line. */
+  const writeLines = (text: string): void => {
+    const lines = text.split('\n')
+    setHeld(lines.slice(0, -1))
+    write(lines.at(-1) ?? '')
+  }
+  const afterHeld = (text: string): string => [...held, text].join('\n')
+  const run = (line: string): void => {
+    const text = afterHeld(line)
+    writeLines('')
     setHistoryOffset(0)
     if (next === 'input') return type(text)
+    const commands = splitLabCommands(text)
+    const last = commands.at(-1)
+    // A curly quote was meant to close the straight one, and the error says so.
+    if (last?.isOpen === true && describeTypographicQuote(last.text) === null) return writeLines(`${text}\n`)
     // Handle `clear` here, because the screen belongs to the page and not to the simulated shell.
-    const lines = text.split('\n').filter((line) => line.trim() !== 'clear')
-    if (lines.length < text.split('\n').length) clear()
-    for (const line of lines) addToCommandHistory(line)
-    const typed = lines.join('\n')
+    const kept = commands.map((command) => command.text).filter((command) => command.trim() !== 'clear')
+    if (kept.length < commands.length) clear()
+    for (const command of kept) addToCommandHistory(command)
+    const typed = kept.join('\n')
     if (typed.trim() !== '') type(typed)
   }
   const browseHistory = (step: number): void => {
     const at = Math.max(0, historyOffset + step)
-    if (historyOffset === 0) unsent.current = draft
+    if (historyOffset === 0) unsent.current = afterHeld(draft)
     const line = at === 0 ? unsent.current : getCommandHistoryEntry(at)
     if (line === null) return
     setHistoryOffset(at)
-    write(line)
+    writeLines(line)
   }
   const complete = async (): Promise<void> => {
     const caret = field.current?.selectionStart ?? draft.length
@@ -116,30 +135,32 @@ export function ConsolePrompt({
         return null
     }
   }
+  /** Discards what is not sent yet. Unless lines were held, it also interrupts the running command. */
+  const interrupt = (): void => {
+    writeLines('')
+    if (open && held.length === 0) type(CTRL_C)
+  }
   const controlKey = (key: string): (() => void) | null => {
     if (key === 'c' && !hasTextSelection(field.current)) {
-      return () => {
-        write('')
-        if (open) type(CTRL_C)
-      }
+      return interrupt
     }
     if (key === 'd' && draft === '') return () => (next === 'input' ? type(CTRL_D) : undefined)
     return key === 'l' ? clear : null
   }
-  /** Runs the complete lines of a multi-line paste, and leaves the remainder in the prompt. */
+  /** Runs a paste that ends with a line break. One that does not waits for Enter, with its last line in the field. */
   const handlePaste = (event: ClipboardEvent<HTMLInputElement>): void => {
     const text = event.clipboardData.getData('text').replace(/\r\n?/g, '\n')
     if (!text.includes('\n')) return
     event.preventDefault()
     const { selectionStart, selectionEnd } = event.currentTarget
     const combined = `${draft.slice(0, selectionStart ?? 0)}${text}${draft.slice(selectionEnd ?? draft.length)}`
-    const end = combined.lastIndexOf('\n')
-    run(combined.slice(0, end))
-    setDraft(combined.slice(end + 1))
+    if (combined.endsWith('\n')) run(combined.slice(0, -1))
+    else writeLines(afterHeld(combined))
   }
 
-  const hint =
+  const idleHint =
     next === 'input' ? t('placeholderInput') : next === 'waits' ? t('placeholderWaits') : t('placeholder')
+  const hint = held.length > 0 ? t('placeholderHeld') : idleHint
   return (
     <Form className={styles.prompt} onSubmit={() => run(draft)}>
       {choices !== null && (
@@ -159,9 +180,17 @@ export function ConsolePrompt({
         </div>
       )}
       {showsEndpoints && <EndpointList endpoints={endpoints} onInsert={writeEndpoint} />}
+      {held.length > 0 && (
+        <div role="status" className={styles.held}>
+          <pre translate="no">
+            {[...(held.length > MAX_HELD_LINES ? ['…'] : []), ...held.slice(-MAX_HELD_LINES)].join('\n')}
+          </pre>
+          {t('held')}
+        </div>
+      )}
       <div className={styles.row}>
         <span className={styles.sign} aria-hidden>
-          {next === 'input' ? '>' : '$'}
+          {next === 'input' || held.length > 0 ? '>' : '$'}
         </span>
         <input
           ref={field}
@@ -191,8 +220,12 @@ export function ConsolePrompt({
             {t('behind')}
           </button>
         )}
-        {open && (
-          <button type="button" className={controls.quiet} onClick={() => type(CTRL_C)}>
+        {(open || held.length > 0) && (
+          <button
+            type="button"
+            className={controls.quiet}
+            onClick={held.length > 0 ? interrupt : () => type(CTRL_C)}
+          >
             {t('stop')}
           </button>
         )}

@@ -7,8 +7,9 @@ import type { PanelQueryResult } from '../use-panel-query.ts'
 import { ok, err, type Result } from '../../../../base/result.ts'
 import type { Recording } from '../../../../model/recording/recording.ts'
 import { validateClusterConfig } from '../../../../model/recording/settings.ts'
-import { splitLabLine } from '../../../../story/script/lab-words.ts'
+import { splitLabCommands, splitLabLine } from '../../../../story/script/lab-commands.ts'
 import { parseLabScriptHeader } from '../../../../story/script/script-header.ts'
+import { validateCommands } from '../../../../story/script/terminal-line.ts'
 
 /**
  * Simulated time for which a command plays at normal auto speed, so that a put can be watched. After that, playback
@@ -107,20 +108,20 @@ interface ClusterRestart {
 
 /**
  * Builds a fresh recording from the `set` lines with which console input begins. Returns null if they need no restart,
- * and an error if a setting is invalid.
+ * and an error if a setting is invalid or a later command cannot be parsed.
  */
 export function parseClusterRestart(typed: string, current: Recording): Result<ClusterRestart> | null {
   const header = parseLabScriptHeader(typed, current.config)
   if (!header.ok) return header
   const { config, seed, lines: count } = header.value
-  const lines = typed.split('\n')
-  const settings = lines
-    .slice(0, count)
-    .map((line) => splitLabLine(line).command)
+  const commands = splitLabCommands(typed)
+  const settings = commands
+    .filter(({ lineNumber }) => lineNumber <= count)
+    .map(({ text }) => splitLabLine(text).command)
     .flatMap((line) => (line.startsWith('set') ? line.slice('set'.length).trim() : []))
   if (settings.every((one) => LIVE_SETTING_PATTERN.test(one))) return null
-  const error = validateClusterConfig(config)
+  const error = validateClusterConfig(config) ?? validateCommands(commands, true)
   if (error !== null) return err(error)
   const recording = { version: current.version, seed: seed ?? current.seed, config, inputs: [] }
-  return ok({ recording, settings: settings.join('\n'), rest: lines.slice(count).join('\n') })
+  return ok({ recording, settings: settings.join('\n'), rest: typed.split('\n').slice(count).join('\n') })
 }

@@ -1,0 +1,25 @@
+import { ok, type Result } from '../../base/result.ts'
+import { type LabCommand, splitLabLine } from './lab-commands.ts'
+import { isLabVerb, parseLabLine, type LabScriptLine } from './lab-script.ts'
+
+/** Parses a line typed by the user, who may omit the leading `etcdctl`. */
+export function parseTerminalLine(text: string): Result<LabScriptLine> {
+  const { command } = splitLabLine(text)
+  const verb = /^[^ |&]*/.exec(command)?.[0] ?? ''
+  // A verb in capitals is an error that suggests the right one.
+  const isFullCommand = command === '' || isLabVerb(verb) || isLabVerb(verb.toLowerCase())
+  const line = parseLabLine(isFullCommand ? text : `etcdctl ${command}`, 1)
+  return line.ok ? ok({ ...line.value, text }) : line
+}
+
+/**
+ * Returns why none of these commands may run, which names the first that cannot be parsed, or null if all can. `isTyped` says
+ * that they are the console's.
+ */
+export function validateCommands(commands: readonly LabCommand[], isTyped: boolean): string | null {
+  for (const { text, lineNumber } of commands) {
+    const parsed = isTyped ? parseTerminalLine(text) : parseLabLine(text, lineNumber)
+    if (!parsed.ok) return `nothing ran, because of line ${lineNumber}: ${parsed.error}`
+  }
+  return null
+}
