@@ -30,7 +30,7 @@ function describeStory(text: string): object {
   }
 }
 
-describe.each(['a3395b0f', '41987584d'])('the stories of %s', (commit) => {
+describe.each(['a3395b0f', '41987584d', '7fc877c15'])('the stories of %s', (commit) => {
   const folder = new URL(`../fixtures/released/${commit}/stories/`, import.meta.url)
   const read = (file: string): string => readFileSync(new URL(file, folder), 'utf8')
   const expected = JSON.parse(read('expected.json')) as Record<string, object>
