@@ -87,6 +87,8 @@ interface CommandFields {
     onReturn?: (() => void) | undefined
     lookup?: ParagraphPlace
   }
+  /** Hands the story's run to the reader, from the displayed moment. The story waits at its bookmark. */
+  takeOverStory: object
   /** Continues the story's run in the playground, from the displayed moment. */
   exploreStory: object
   closeStory: { to: Route | undefined }
@@ -162,6 +164,7 @@ export const COMMAND_EFFECTS: Readonly<
   replay: 'steps',
   navigate: 'page',
   openStory: 'page',
+  takeOverStory: 'steps',
   exploreStory: 'steps',
   closeStory: 'page',
   openUrl: 'page',

@@ -1,3 +1,4 @@
+import { getTranslator } from '../../../i18n/translator.ts'
 import type { Pos } from '../../../model/position.ts'
 import {
   DEFAULT_RECORDING,
@@ -15,7 +16,7 @@ import type { SessionParts } from '../session-parts.ts'
 import type { CommandHandlers } from '../commands/command.ts'
 import { CLUSTER_VIEW } from '../../../model/view.ts'
 import { readCapabilities } from '../capabilities.ts'
-import { createTakeOverCommand } from '../story/take-over.ts'
+import { takeOverStory } from '../story/take-over.ts'
 import { changeView } from '../store/change-view.ts'
 import { createKeptRun, identify } from '../work/kept-run.ts'
 import { createWhatIfRun } from '../work/what-if.ts'
@@ -199,14 +200,11 @@ export function createPageNavigator(parts: SessionParts, keeper: RunKeeper, leav
       origin = { route: from, runId: kept.id, onReturn, storyId: source.id }
       showPage(route, undefined, lookup)
     },
-    exploreStory: async () => {
-      const [at, { run }, { context }] = [frames.currentPos(), store.getState(), story.getSnapshot()]
-      if (!context.hasAppeared) return navigate(PLAYGROUND_ROUTE)
-      takeOverRun('story')
-      // After an action, the run is the reader's already.
-      if (context.story?.task === null && run.recording !== null && !run.undoable)
-        await commands.perform(createTakeOverCommand(run.recording, at, true))
-    },
+    takeOverStory: () => takeOverStory(parts, () => story.send({ type: 'TAKE_OVER', at: frames.clock().at })),
+    exploreStory: () =>
+      story.getSnapshot().context.hasAppeared
+        ? takeOverStory(parts, () => takeOverRun('story'))
+        : navigate(PLAYGROUND_ROUTE),
     closeStory: async ({ to }) => {
       const { route, kept } = store.getState()
       if (isDemoRoute(route) || (route.page === 'playground' && kept.origin === 'demo')) return closeDemo()
@@ -220,13 +218,14 @@ export function createPageNavigator(parts: SessionParts, keeper: RunKeeper, leav
       await leavePageRun()
       if (from !== null && to === undefined && !bringsOwnRun(from.route)) await keeper.restoreView(last)
     },
-    returnToRun: ({ run }) => {
+    returnToRun: async ({ run: chosen }) => {
       notices.dismiss()
-      return showKeptRun(
-        (run && keeper.protect(run)) ??
-          keeper.findOwn() ??
-          keeper.findLast((from) => from === 'new' || from === 'link'),
-      )
+      const run = chosen ?? keeper.findOwn() ?? keeper.findLast((from) => from === 'new' || from === 'link')
+      await showKeptRun(run && keeper.protect(run))
+      if (run !== undefined && 'isOutdated' in run && run.isOutdated === true)
+        notices.show('info', getTranslator(store.getState().view.lang)('shell.outdatedRun'), {
+          staysUntilAction: true,
+        })
     },
     whatIf: async ({ change }) => {
       const next = await createWhatIfRun(parts, keeper, change)

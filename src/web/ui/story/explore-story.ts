@@ -3,5 +3,5 @@ import type { Session } from '../../session/session.ts'
 /** Takes the story over where it is, so that the user can look around. */
 export function exploreStory(session: Session): void {
   session.pause()
-  session.sendToStory({ type: 'TAKE_OVER', at: session.playhead() })
+  void session.dispatch({ type: 'takeOverStory' })
 }

@@ -9,10 +9,13 @@ import {
   readCaptions,
 } from '../../../../../tests/support/page/story-captions.ts'
 import {
+  advanceTime,
   chooseFromMenu,
   clickButton,
   clickPowerButton,
   readClusterStatus,
+  readInputs,
+  readMembers,
   readStoryState,
 } from '../../../../../tests/support/page/user-actions.ts'
 import { playBuiltInStory } from '../../../../../tests/support/play-story.ts'
@@ -282,4 +285,19 @@ test('Export starts with the picture on screen', async () => {
   await chooseFromMenu(page, 'More', 'Export…')
   expect(page.getByRole('checkbox', { name: 'Use the picture on screen' })).toBeChecked()
   expect(page.getByRole('dialog')).toHaveTextContent('city')
+})
+
+test('breaking into a scene drops its later actions', async () => {
+  const page = await openPage('#scene=figure-8&step=2&present=1')
+  const all = readInputs(page)
+  await page.user.keyboard('x')
+  const kept = readInputs(page).filter(({ kind }) => kind !== 'take-over')
+  expect(kept.length).toBeLessThan(all.length)
+  expect(kept).toEqual(all.slice(0, kept.length))
+  const listDown = () => readMembers(page).filter(({ role }) => role === 'down').length
+  const down = listDown()
+  await advanceTime(page, 5)
+  expect(listDown()).toBe(down)
+  await page.user.keyboard('{PageDown}')
+  expectStep(page, 'figure-8', 2)
 })

@@ -88,7 +88,7 @@ export function LectureView({
   }
   const { canAct, canNavigate } = useCapabilities()
   const breakIn = (): void => {
-    if (canAct && canNavigate) session.sendToStory({ type: 'TAKE_OVER', at: session.playhead() })
+    if (canAct && canNavigate) void session.dispatch({ type: 'takeOverStory' })
   }
   const isClosingOverlay = useRef(false)
   // By now the stage has handled the click, so its selection or its action carries over.
