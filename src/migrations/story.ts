@@ -5,6 +5,7 @@
  */
 import { escapeRejectedCharacters, escapeWideSpaces } from './lab-line.ts'
 import { migrateStagingLine, restoreCloseUpParts, type LineWords } from './story-staging.ts'
+import { stopTableExerciseTimers } from './table-exercise.ts'
 
 /** The version of the story format that this release reads without a migration. */
 export const STORY_VERSION = 4
@@ -40,7 +41,8 @@ const RESETS = ['spotlight off', 'messages all']
  * line that no version accepted is left for the parser to report.
  */
 export function migrateStoryScript(script: StoryScript): readonly (readonly ScriptLine[])[] {
-  const blocks = migrateStaging(script)
+  if (script.version !== null && script.version > 3) return script.blocks.map(({ lines }) => lines)
+  const blocks = stopTableExerciseTimers(migrateStaging(script))
   if (script.version !== null && script.version > 2) return blocks
   const spacedWords = new Set(blocks.flat().flatMap(({ text }) => listSpacedKeyAndValue(text)))
   return blocks.map((lines) => lines.map((one) => ({ ...one, text: escapeCommand(one.text, spacedWords) })))

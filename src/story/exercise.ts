@@ -1,6 +1,10 @@
+import { wasDefaultRelease } from '../migrations/default-releases.ts'
 import type { Pos } from '../model/position.ts'
+import type { ClusterConfig } from '../model/recording/config.ts'
 import type { ShareLinkFingerprint } from '../model/recording/link-fingerprint.ts'
 import type { Recording } from '../model/recording/recording.ts'
+import { formatClusterSetting } from '../model/recording/settings.ts'
+import { defaultPatchRelease, minorVersionOf, type EtcdRelease } from '../model/releases/release-name.ts'
 import type { StoryCondition } from './conditions/parse-condition.ts'
 import type { StoryConditionAst } from './conditions/syntax.ts'
 import type { StoryProse } from './page/page.ts'
@@ -91,6 +95,11 @@ export interface ExerciseGrade {
   /** The number of inputs in the run that belong to the exercise's setup. */
   readonly given: number
   readonly solved: boolean
+  /**
+   * Whether the run reaches the goal after an election timer has fired, in an exercise whose timers are off. Runs from before
+   * `manualElections` can. Such a run is not `solved`, because the student may not have chosen the leader.
+   */
+  readonly isSolvedByTimer: boolean
   /** The position at which the goal was met, or null. */
   readonly at: Pos | null
   /** The number of requests and faults that the user issued between the setup and solving the exercise. */
@@ -114,11 +123,36 @@ export interface ExerciseGrade {
   readonly closest: { readonly pos: Pos; readonly parts: readonly boolean[] } | null
 }
 
-/** Returns whether `run` starts with all the inputs of `start`, at the same positions. It ignores `inLine`, which only captions read. */
+/** Returns the release that would take the place of `release` if its run were started today. */
+function toTodaysRelease(release: EtcdRelease): EtcdRelease {
+  return wasDefaultRelease(release) ? defaultPatchRelease(minorVersionOf(release)) : release
+}
+
+/**
+ * Returns the settings that an attempt has of its own, with which its exercise must be set up again: the `free` ones that the
+ * student has changed, and the release if the attempt was made when that was the default.
+ */
+export function listAttemptSettings(
+  attempt: ClusterConfig,
+  exercise: ClusterConfig,
+  free: readonly string[],
+): Readonly<Record<string, string>> {
+  const keys = toTodaysRelease(attempt.release) === exercise.release ? ['release', ...free] : free
+  return Object.fromEntries(
+    keys
+      .map((key) => [key, formatClusterSetting(attempt, key)] as const)
+      .filter(([key, value]) => value !== formatClusterSetting(exercise, key)),
+  )
+}
+
+/**
+ * Returns whether `run` starts with all the inputs of `start`, at the same positions. It ignores `inLine`, which only captions
+ * read, and a change of the default release.
+ */
 export function recordingStartsWith(run: Recording, start: Recording): boolean {
   const serialize = ({ inputs }: Recording): string =>
     JSON.stringify(inputs.slice(0, start.inputs.length), (key, value: unknown) =>
-      key === 'inLine' ? undefined : value,
+      key === 'inLine' ? undefined : key === 'release' ? toTodaysRelease(value as EtcdRelease) : value,
     )
   return serialize(run) === serialize(start)
 }

@@ -19,6 +19,7 @@ export const BASE_RAFT_OPTIONS: Omit<RaftConfig, 'id' | 'storage' | 'rng' | 'app
   keepTimerOnHigherTerm: false,
   stayCandidateOnRejection: false,
   removedLeaderSkipsReadQuorum: true,
+  manualElections: false,
   rulesOff: [],
   release: '3.7',
   debugLines: false,

@@ -45,6 +45,8 @@ export interface RaftConfig {
    * (etcd issue 22652).
    */
   readonly removedLeaderSkipsReadQuorum: boolean
+  /** True for the election timer never to fire, so that only the driver starts an election. etcd's library lacks this. */
+  readonly manualElections: boolean
   /** Names of the safety rules (see run/config) to disable on this node. Unknown names are ignored. */
   readonly rulesOff: readonly string[]
   /** Source of randomized election timeouts, which lie in [electionTick, 2 × electionTick). */

@@ -41,6 +41,7 @@ export interface RaftSettings {
   readonly keepTimerOnHigherTerm: boolean
   readonly stayCandidateOnRejection: boolean
   readonly removedLeaderSkipsReadQuorum: boolean
+  readonly manualElections: boolean
   readonly off: DisabledRaftRules
 }
 
@@ -248,6 +249,7 @@ function settingsOf(config: RaftConfig): RaftSettings {
     keepTimerOnHigherTerm: config.keepTimerOnHigherTerm,
     stayCandidateOnRejection: config.stayCandidateOnRejection,
     removedLeaderSkipsReadQuorum: config.removedLeaderSkipsReadQuorum,
+    manualElections: config.manualElections,
     off: {
       staleLogVoteCheck: off('stale-log-vote-check'),
       commitOwnTerm: off('commit-own-term'),

@@ -250,13 +250,13 @@ export class RawNode {
     this.raft.randomizedElectionTimeout = ticks
   }
 
-  /** Changes the election timeout of a running node. Its timer keeps the same share of its time. */
-  setElectionTimeout(ticks: number): void {
+  /** Changes the election timeout of a running node, and whether its timer fires. The timer keeps the same share of its time. */
+  setElectionTimeout(ticks: number, manualElections: boolean): void {
     const { raft } = this
     const scale = (count: number): number => Math.floor((count * ticks) / raft.settings.electionTimeout)
     raft.electionElapsed = scale(raft.electionElapsed)
     raft.randomizedElectionTimeout = scale(raft.randomizedElectionTimeout)
-    raft.settings = { ...raft.settings, electionTimeout: ticks }
+    raft.settings = { ...raft.settings, electionTimeout: ticks, manualElections }
   }
 
   /** Returns and clears the events since the last drain, oldest first. */

@@ -144,6 +144,11 @@ export function tick(r: Raft): void {
 
 function tickElection(r: Raft): void {
   r.electionElapsed++
+  if (r.settings.manualElections) {
+    // The leader's lease still expires. The random part of the timeout is left for when the timers are turned on.
+    r.electionElapsed = Math.min(r.electionElapsed, r.settings.electionTimeout)
+    return
+  }
   if (!r.promotable() || !r.pastElectionTimeout()) return
   r.journal.emit({ kind: 'timer-fired', term: r.term, ticks: r.electionElapsed })
   r.electionElapsed = 0

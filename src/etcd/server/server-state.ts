@@ -183,9 +183,10 @@ export class ServerState {
     this.wal.resize(walSegmentBytes)
   }
 
-  setTimeouts({ electionMs, heartbeatMs }: ClusterTimeouts): void {
-    this.options = { ...this.options, config: { ...this.options.config, electionMs, heartbeatMs } }
-    this.node.setElectionTimeout(getElectionTicks(this.options.config))
+  setTimeouts({ electionMs, heartbeatMs, manualElections = false }: ClusterTimeouts): void {
+    const config = { ...this.options.config, electionMs, heartbeatMs, manualElections }
+    this.options = { ...this.options, config }
+    this.node.setElectionTimeout(getElectionTicks(config), manualElections)
     this.api.setElectionTimeout(electionMs)
   }
 

@@ -87,6 +87,8 @@ const condition: StateTexts['condition'] = (c) => {
     case 'leader-cut-off':
       return p`${b`The majority has no leader.`} ${name(c.leader)} still acts as one, but it can commit nothing.`
     case 'no-leader':
+      if (!c.hasTimers)
+        return p`${b`The cluster has no leader.`} Its election timers are off, so a member must be told to campaign.`
       return c.stalled.length > 0
         ? p`${b`The cluster has no leader.`} No election timer runs on ${memberListParts(c.stalled)} while ${pluralize(c.stalled.length, 'it waits', 'they wait')} for the disk.`
         : p`${b`The cluster has no leader.`} The first follower whose election timer runs out becomes a candidate.`

@@ -154,7 +154,7 @@ function formatDetail(c: Facts): readonly RichTextPart[] {
         return p`The leader, ${name(c.leader)}, is cut off from it.`
       return p`${name(c.leader)} does not know yet that it has no majority.`
     case 'no-leader':
-      return p`The first to time out starts an election.`
+      return c.hasTimers ? p`The first to time out starts an election.` : p`No election starts by itself.`
     case 'led':
       if (c.starved !== null && (c.cause === 'cut' || c.cause === 'partition'))
         return p`No heartbeat reaches ${name(c.starved)}.`

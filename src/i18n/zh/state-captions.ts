@@ -79,6 +79,7 @@ const condition: StateTexts['condition'] = (c) => {
     case 'leader-cut-off':
       return p`${b`过半的一方没有领导者。`}${name(c.leader)} 仍以为自己是领导者，但它无法提交任何写入。`
     case 'no-leader':
+      if (!c.hasTimers) return p`${b`集群没有领导者。`}选举计时器已关闭，需要手动让一个成员发起选举。`
       return c.stalled.length > 0
         ? p`${b`集群没有领导者。`}${memberListParts(c.stalled)} 正在等待磁盘，这期间选举计时器不走。`
         : p`${b`集群没有领导者。`}谁的选举计时器先到期，谁就成为候选人。`

@@ -137,7 +137,7 @@ function formatDetail(c: Facts): readonly RichTextPart[] {
       if (c.cause === 'return' || c.cause === 'reconnect') return p`但领导者 ${name(c.leader)} 不在其中。`
       return p`${name(c.leader)} 还不知道跟随它的成员已不过半。`
     case 'no-leader':
-      return p`最先超时的成员会发起选举。`
+      return c.hasTimers ? p`最先超时的成员会发起选举。` : p`选举不会自行开始。`
     case 'led':
       if (c.starved !== null && (c.cause === 'cut' || c.cause === 'partition'))
         return p`${name(c.starved)} 收不到心跳了。`

@@ -1,6 +1,6 @@
 /** The cluster's worst condition, for its caption. It refines the summary that the status pill shows, so the two agree. */
 import type { Name } from '../name.ts'
-import { type ClusterSummary, isCutOffFrom, summarizeCluster } from './cluster-status.ts'
+import { type ClusterSummary, hasElectionTimers, isCutOffFrom, summarizeCluster } from './cluster-status.ts'
 import { type DiskCondition, findDiskCondition } from './disk-faults.ts'
 import { findHeardLeader, isDeaf, reachesMajority } from './reachability.ts'
 import { clusterVoterSets } from './voter-sets.ts'
@@ -36,7 +36,7 @@ type Outage =
   /** There is a majority, which `leader` does not lead. */
   | { readonly state: 'leader-cut-off'; readonly leader: Name }
   /** `stalled` are the members whose election timer stands still, because they wait for their disk. */
-  | { readonly state: 'no-leader'; readonly stalled: readonly Name[] }
+  | { readonly state: 'no-leader'; readonly stalled: readonly Name[]; readonly hasTimers: boolean }
   /** The leader waits for an fsync that takes longer than the heartbeat interval. */
   | ({ readonly state: 'stalled-leader' } & Leadership)
   | { readonly state: 'alarm'; readonly alarm: string }
@@ -95,7 +95,11 @@ function explainMissingLeader({ status, sets, unaware }: ClusterSummary, world: 
     return { state: 'electing', candidates: namesOf(running.filter(({ ballots }) => ballots !== null)) }
   if (status === 'no-leader')
     return unaware === null
-      ? { state: 'no-leader', stalled: namesOf(running.filter(isBlockedOnFsync)) }
+      ? {
+          state: 'no-leader',
+          stalled: namesOf(running.filter(isBlockedOnFsync)),
+          hasTimers: hasElectionTimers(world),
+        }
       : { state: 'leader-cut-off', leader: unaware }
 
   const { names, up, connected, quorum } = sets.find((set) => set.connected.length < set.quorum) ?? sets[0]

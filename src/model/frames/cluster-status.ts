@@ -116,3 +116,8 @@ export function isCutOffFrom(member: MemberView, { name: leader }: MemberView, {
 function memberListKey({ voterSets }: MemberView): string {
   return voterSets.map(({ names }) => names.toSorted().join()).join(' ')
 }
+
+/** Returns whether any member will start an election by itself. None does in a run with `manualElections`. */
+export function hasElectionTimers({ members }: World): boolean {
+  return members.some(({ timer }) => timer !== null)
+}

@@ -2,7 +2,7 @@
 import type { TraceEvent } from '../events/trace.ts'
 import type { Name } from '../name.ts'
 import { findClusterCondition } from './cluster-condition.ts'
-import { summarizeCluster } from './cluster-status.ts'
+import { hasElectionTimers, summarizeCluster } from './cluster-status.ts'
 import { isLeaderCutOff, isNetworkLinkUp } from './reachability.ts'
 import { findTolerance, type Tolerance } from './tolerance.ts'
 import type { MemberView, World } from './world.ts'
@@ -13,7 +13,7 @@ export type Availability =
   | { readonly state: 'no-quorum'; readonly leader: Name | null }
   /** There is a majority, but it does not include `leader`. */
   | { readonly state: 'leader-cut-off'; readonly leader: Name }
-  | { readonly state: 'no-leader'; readonly leader: null }
+  | { readonly state: 'no-leader'; readonly leader: null; readonly hasTimers: boolean }
   | { readonly state: 'led'; readonly leader: Name }
 
 type Cause =
@@ -52,7 +52,7 @@ export function getAvailability(world: World): Availability {
   if (leader !== null) return { state: 'led', leader }
   if (status === 'no-quorum') return { state: 'no-quorum', leader: unaware }
   return unaware === null
-    ? { state: 'no-leader', leader: null }
+    ? { state: 'no-leader', leader: null, hasTimers: hasElectionTimers(world) }
     : { state: 'leader-cut-off', leader: unaware }
 }
 

@@ -75,7 +75,7 @@ export interface MemberView {
   readonly applied: number
   readonly revision: number
   readonly list: KeyListView
-  /** The election timer of a follower or candidate, in simulated time. Null for a leader or a member that is down. */
+  /** The election timer of a follower or candidate, in simulated time. Null for a leader, a member that is down, or with `manualElections`. */
   readonly timer: ElectionTimerView | null
   /** For a leader, the current CheckQuorum window. Null if CheckQuorum is off. */
   readonly quorumCheck: QuorumCheckView | null

@@ -115,6 +115,7 @@ function formatExerciseLines(table: LogTable, goal: string): readonly string[] {
     tableScript(table).trimEnd(),
     'set seed=1',
     'set electionMs=50000',
+    'set manualElections=true',
     'wait 1ms',
     'show terms',
     `goal ${goal}`,

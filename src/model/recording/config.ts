@@ -71,6 +71,8 @@ export interface ClusterConfig {
   readonly paper?: boolean
   /** The logs that the members start with, as a table (`raft-logs/table.ts`). Requires `paper`. */
   readonly logs?: string
+  /** True if no election timer ever fires, so that only an input starts an election. Absent otherwise. */
+  readonly manualElections?: boolean
 }
 
 export interface ConfiguredMember {
@@ -177,11 +179,19 @@ export function configuredQuorum({ rulesOff }: ClusterConfig, voters: number): n
   return quorumSize(voters, !rulesOff.includes('majority-quorum'))
 }
 
+/** Turns the election timers off or on. */
+export function configWithManualElections(config: ClusterConfig, isOn: boolean): ClusterConfig {
+  if (isOn === (config.manualElections === true)) return config
+  const { manualElections: _manualElections, ...rest } = config
+  return isOn ? { ...rest, manualElections: true } : rest
+}
+
 /**
- * Returns a config whose heartbeat interval and election timeout are at most the defaults, or the same object if they already
- * are. A slow network keeps an election timeout of ten times its latency.
+ * Returns a config whose election timers fire, and whose heartbeat interval and election timeout are at most the defaults.
+ * Returns the same object if that is already so. A slow network keeps an election timeout of ten times its latency.
  */
-export function withNormalTimeouts(config: ClusterConfig): ClusterConfig {
+export function withNormalTimeouts(staged: ClusterConfig): ClusterConfig {
+  const config = configWithManualElections(staged, false)
   const electionMs = Math.max(defaultClusterConfig(1).electionMs, 10 * config.latencyMs)
   if (config.electionMs <= electionMs) return config
   return { ...config, electionMs, heartbeatMs: Math.min(config.heartbeatMs, electionMs / 10) }
@@ -192,7 +202,7 @@ export function getElectionTicks({ electionMs, heartbeatMs }: ClusterTimeouts): 
   return Math.max(2, Math.floor(electionMs / heartbeatMs))
 }
 
-export type ClusterTimeouts = Pick<ClusterConfig, 'electionMs' | 'heartbeatMs'>
+export type ClusterTimeouts = Pick<ClusterConfig, 'electionMs' | 'heartbeatMs' | 'manualElections'>
 
 /**
  * Returns a server's request timeout (etcd's ReqTimeout): 5 s plus two election timeouts by its own clock, so 7 s by

@@ -39,6 +39,7 @@ export function createPlaygroundRecording(seed: number, config: ClusterConfig): 
     config.workload === 0 &&
     config.paper !== true &&
     config.autoStart &&
+    config.manualElections !== true &&
     config.electionMs <= PLAYGROUND_CONFIG.electionMs
   return { version: RECORDING_VERSION, seed, config, inputs: hasHistory ? createHistory(config) : [] }
 }

@@ -9,6 +9,7 @@ import {
   defaultClusterConfig,
   ENDPOINT_MODES,
   SAFETY_RULES,
+  configWithManualElections,
   configWithRelease,
   type ClusterConfig,
   type ConfiguredMember,
@@ -60,6 +61,7 @@ const SETTINGS = {
   },
   logs: { schema: optional(s.stringSchema(4000)), parse: ok },
   paper: { ...booleanSetting(), schema: optional(s.booleanSchema) },
+  manualElections: { ...booleanSetting(), schema: optional(s.booleanSchema) },
   token: {
     schema: s.stringSchema(200),
     parse: (text, key) => (text === '' ? err(`${key} must not be empty`) : ok(text)),
@@ -154,6 +156,7 @@ export function applyClusterSetting(
   if (!value.ok) return value
   if (key === 'logs') return configWithLogs(config, text)
   if (key === 'paper') return ok(configWithPaper(config, value.value === true))
+  if (key === 'manualElections') return ok(configWithManualElections(config, value.value === true))
   return ok(
     key === 'release'
       ? configWithRelease(config, value.value as EtcdRelease)
@@ -184,7 +187,7 @@ export function settingRange(key: NumericSettingKey): readonly [least: number, m
 
 /** Formats a setting of `config` in the form that `applyClusterSetting` accepts. */
 export function formatClusterSetting(config: ClusterConfig, key: string): string {
-  const value: unknown = config[key as keyof ClusterConfig] ?? (key === 'paper' ? false : '')
+  const value: unknown = config[key as keyof ClusterConfig] ?? (key === 'logs' ? '' : false)
   return String(value)
 }
 

@@ -11,6 +11,7 @@ import type { SimMember } from './member.ts'
 /** Returns a member's election timer. It counts whole ticks, so it started at the member's last tick before the reset. */
 export function findElectionTimer(member: SimMember, status: RaftStatus): ElectionTimerView | null {
   if (status.role === 'leader' || member.status !== 'running') return null
+  if (member.server?.options.config.manualElections === true) return null
   const tick = member.tickMicros
   const startedAt = member.nextTickAt - (status.electionElapsed + 1) * tick
   return { startedAt: Math.max(0, startedAt), firesAt: startedAt + status.randomizedElectionTimeout * tick }

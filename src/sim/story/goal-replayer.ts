@@ -45,6 +45,8 @@ export class ExerciseGoalReplayer {
   closest: ExerciseGrade['closest'] = null
   /** A scheduled action that the run should contain but does not. The run is not evaluated beyond it. */
   missing: DueScriptLine | null = null
+  /** Whether an election timer has fired, up to the last position queried or the one that reached the goal. */
+  hasTimerFired = false
   readonly scheduledActions: ScheduledActionVerifier
   /** Indexes of the inputs so far that came at a time when nothing else happened. */
   readonly inputsBetweenEvents = new Set<number>()
@@ -151,6 +153,7 @@ export class ExerciseGoalReplayer {
       typed: (command: string) => this.typed.newest(command),
     }
     this.goal.update(now)
+    this.hasTimerFired ||= moment.events('timer-fired').length > 0
     const parts = this.goal.earnedParts ?? this.goal.parts
     const met = parts.filter(Boolean).length
     if (met > this.maxPartsMet) [this.maxPartsMet, this.closest] = [met, { pos: sim.pos, parts }]

@@ -3,11 +3,11 @@ import { comparePos, START_POS, type Pos } from '../../model/position.ts'
 import type { ClusterConfig } from '../../model/recording/config.ts'
 import { isSameLinkFingerprint } from '../../model/recording/link-fingerprint.ts'
 import type { RecordedInput, Recording } from '../../model/recording/recording.ts'
-import { formatClusterSetting } from '../../model/recording/settings.ts'
 import { ExerciseGoalTracker } from './goal-tracker.ts'
 import { formatStoryError } from '../../story/page/page.ts'
 import {
   evadesExerciseSetup,
+  listAttemptSettings,
   recordingStartsWith,
   type ExerciseGrade,
   type SubmissionGrade,
@@ -27,9 +27,9 @@ export function gradeExerciseAttempt(text: string, run: SubmittedRun | null): Re
 }
 
 /** Returns whether a run's replay differs from its link's fingerprint. False if that is beyond the work budget. */
-function contradictsFingerprint({ recording, expect }: SubmittedRun, { solved }: ExerciseGrade): boolean {
+function contradictsFingerprint({ recording, expect }: SubmittedRun, grade: ExerciseGrade): boolean {
   if (expect === undefined) return false
-  if (expect.fingerprint.wasSolved === true && !solved) return true
+  if (expect.fingerprint.wasSolved === true && !grade.solved && !grade.isSolvedByTimer) return true
   const player = RecordingPlayer.start(recording)
   const budget = new WorkBudget(USER_RUN_LIMITS)
   try {
@@ -56,24 +56,45 @@ function gradeUntouchedStart(text: string): Result<ExerciseGrade> {
     : gradeExerciseRun(text, start.recording, START_POS)
 }
 
-/** The exercise that was played last. Unless each student has a table of their own, a class's submissions start from the same one. */
-let lastSetup: { readonly key: string; readonly played: ReturnType<typeof playParsedStory> } | undefined
+type PlayedSetup = ReturnType<typeof playParsedStory>
 
 /**
- * Grades a run, up to `until`, against the exercise in `text`. Any seed counts unless the page sets one. Returns an
- * error if the page is invalid or has no goal, or if the run exceeds the step budget.
+ * The setups that were played last, by text, seed and settings. Unless each student has a table of their own, a class's
+ * submissions start from the same few.
+ */
+const playedSetups = new Map<string, PlayedSetup>()
+const MAX_PLAYED_SETUPS = 4
+
+function playSetup(
+  text: string,
+  story: Parameters<typeof playParsedStory>[0],
+  seed: number,
+  settings: Readonly<Record<string, string>>,
+): PlayedSetup {
+  const key = JSON.stringify([text, seed, settings])
+  const played = playedSetups.get(key) ?? playParsedStory(story, { seed, settings })
+  playedSetups.delete(key)
+  playedSetups.set(key, played)
+  for (const old of [...playedSetups.keys()].slice(0, -MAX_PLAYED_SETUPS)) playedSetups.delete(old)
+  return played
+}
+
+/**
+ * Grades a run, up to `until`, against the exercise in `text`, which is set up with the run's own release and free settings.
+ * Any seed counts unless the page sets one. Returns an error if the page is invalid or has no goal, or if the run exceeds the step budget.
  */
 export function gradeExerciseRun(text: string, recording: Recording, until: Pos): Result<ExerciseGrade> {
   const opened = parseStory(text)
   if (!opened.ok) return err(formatStoryError(opened.error))
   const { outline } = opened.value
   const { seed, config, inputs } = recording
-  const settings = Object.fromEntries(
-    outline.freeSettings.map((key) => [key, formatClusterSetting(config, key)]),
-  )
-  const key = JSON.stringify([text, seed, settings])
-  if (lastSetup?.key !== key) lastSetup = { key, played: playParsedStory(opened.value, { seed, settings }) }
-  const { played } = lastSetup
+  const given = playSetup(text, opened.value, seed, {})
+  const exercise = (given.ok ? given.value.runs[0]?.recording.config : undefined) ?? config
+  const hasOwnTimers = exercise.manualElections === true && config.manualElections !== true
+  const played = playSetup(text, opened.value, seed, {
+    ...listAttemptSettings(config, exercise, outline.freeSettings),
+    ...(hasOwnTimers && { manualElections: 'false' }),
+  })
   if (!played.ok) return err(formatStoryError(played.error.fault))
   const { task, runs, title } = played.value
   const start = runs[0]?.recording
@@ -96,7 +117,9 @@ export function gradeExerciseRun(text: string, recording: Recording, until: Pos)
           index >= start.inputs.length && watch?.scheduledActions.inputIndexes.has(index) !== true,
       )
     if (own.some(({ pos }) => pos.at > (watch?.missing?.pos.at ?? Infinity))) differs.push('after')
-    const at = differs.length > 0 ? null : solvedAt
+    const reachesGoal = differs.length === 0 && solvedAt !== null
+    const isSolvedByTimer = reachesGoal && hasOwnTimers && watch?.hasTimerFired === true
+    const at = reachesGoal && !isSolvedByTimer ? solvedAt : null
     const actions = own.length
     const { parts = [], closest = null } = (differs.length > 0 ? null : watch) ?? {}
     const between = new Set([...(watch?.inputsBetweenEvents ?? [])].map((index) => inputs[index]))
@@ -107,6 +130,7 @@ export function gradeExerciseRun(text: string, recording: Recording, until: Pos)
       begins,
       given: start.inputs.length,
       solved: at !== null,
+      isSolvedByTimer,
       at,
       actions,
       freelyTimedActions: own.filter((one) => between.has(one) && !isRoundTime(one, own, begins)).length,

@@ -43,6 +43,7 @@ export const DEFAULT_RAFT_TEST_NODE_OPTIONS: RaftTestNodeOptions = {
   keepTimerOnHigherTerm: false,
   stayCandidateOnRejection: false,
   removedLeaderSkipsReadQuorum: true,
+  manualElections: false,
 }
 
 interface TranscriptNode {

@@ -96,6 +96,7 @@ function raftConfig({ id, config, etcd, rng }: ServerOptions, storage: MemorySto
     keepTimerOnHigherTerm: config.paper === true,
     stayCandidateOnRejection: config.paper === true,
     removedLeaderSkipsReadQuorum: etcd.has('removed-leader-serves-reads'),
+    manualElections: config.manualElections === true,
     rulesOff: config.paper === true ? [...config.rulesOff, 'no-op'] : config.rulesOff,
     rng: rng.clone(),
     release: etcd.raftLines,

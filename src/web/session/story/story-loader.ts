@@ -6,7 +6,6 @@ import type { PlayStoryQuery } from '../../../story/queries.ts'
 import { comparePos, posAtEndOfInstant, type Pos, type SimMicros } from '../../../model/position.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
 import { formatUserError } from '../../../model/errors/user-error-text.ts'
-import { formatClusterSetting } from '../../../model/recording/settings.ts'
 import {
   canonicalStoryRef,
   listUnknownPlaylistNames,
@@ -20,7 +19,12 @@ import {
 } from '../../../story/guide/load-guide.ts'
 import { formatStoryError } from '../../../story/page/page.ts'
 import { LECTURE_PAGE, storyRefToPageName, type StoryUrlRef } from '../../../story/story-ref.ts'
-import { evadesExerciseSetup, recordingStartsWith, type DueScriptLine } from '../../../story/exercise.ts'
+import {
+  evadesExerciseSetup,
+  listAttemptSettings,
+  recordingStartsWith,
+  type DueScriptLine,
+} from '../../../story/exercise.ts'
 import { storyPartContainingStep, type PlayedStory } from '../../../story/story.ts'
 import type { WorkerClient } from '../run/worker-client.ts'
 import type { StoryLoadRequest, ExerciseGoalStatus, LoadedStory } from './story-machine.ts'
@@ -102,11 +106,8 @@ export async function loadAndSimulateStory(
   const story = storyPartContainingStep(played, resumes || isAssignment ? Infinity : step)
   const config = story.runs[0]?.recording.config
   if (attempt === null || config === undefined) return { ...found, story }
-  // If the attempt changed an adjustable setting, simulate the story again with that value.
-  const changed = (story.task?.free ?? [])
-    .map((key) => [key, formatClusterSetting(attempt.config, key)] as const)
-    .filter(([key, value]) => value !== formatClusterSetting(config, key))
-  const again = changed.length === 0 ? story : await play({ ...how, settings: Object.fromEntries(changed) })
+  const own = listAttemptSettings(attempt.config, config, story.task?.free ?? [])
+  const again = Object.keys(own).length === 0 ? story : await play({ ...how, settings: own })
   return { ...found, story: storyPartContainingStep(again, Infinity) }
 }
 

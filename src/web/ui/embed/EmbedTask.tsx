@@ -3,7 +3,7 @@ import { CircleCheck } from 'lucide-react'
 
 import { proseToTextParts } from '../../../i18n/prose-parts.ts'
 import { partsToPlainText } from '../../../i18n/text-part.ts'
-import { summarizeCluster } from '../../../model/frames/cluster-status.ts'
+import { hasElectionTimers, summarizeCluster } from '../../../model/frames/cluster-status.ts'
 import type { StoryProse } from '../../../story/page/page.ts'
 import {
   useShortNames,
@@ -170,6 +170,8 @@ function useProgress(): { readonly text: string; readonly needsReader: boolean }
   const newcomer = running.find(({ applied }) => applied === 0)
   if (restarted?.disk.segments.length === 0) return { text: t('lostData', restarted), needsReader: true }
   if (status === 'no-quorum') return { text: t(status), needsReader: true }
+  if (leader === null && candidate === undefined && !hasElectionTimers(world))
+    return { text: t('noTimers'), needsReader: true }
   if (leader === null)
     return { text: candidate ? t('electing', candidate) : t('no-leader'), needsReader: false }
   if (newcomer !== undefined) return { text: t('catchingUp', newcomer), needsReader: false }
