@@ -7,6 +7,7 @@ import {
   number,
   object,
   optional,
+  picklist,
   record,
   safeParse,
   string,
@@ -26,6 +27,8 @@ export interface StoredWork {
   readonly copy: string
   /** In Unix milliseconds. */
   readonly savedAt: number
+  /** 1 if a later version of it could not be stored. It is a digit, so that full storage has room to change it. */
+  readonly outdated: 0 | 1
   readonly value: unknown
 }
 
@@ -34,6 +37,7 @@ const STORED_WORK = object({
   id: string(),
   copy: string(),
   savedAt: number(),
+  outdated: optional(picklist([0, 1]), 0),
   value: unknown(),
 })
 

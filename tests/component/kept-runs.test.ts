@@ -258,7 +258,7 @@ test('damaged runs, and those of a later release, are passed over and stay', asy
 test.each([
   ['blocked', ['getItem', 'setItem', 'removeItem', 'key', 'length']],
   ['full', ['setItem']],
-])('with storage that is %s, the page works and says so once', async (_, failing) => {
+])('with storage that is %s, the page works and says so', async (_, failing) => {
   const createStorage = () =>
     new Proxy(new Storage(), {
       get: (storage, name): unknown => {
@@ -271,11 +271,10 @@ test.each([
     localStorage: createStorage(),
     sessionStorage: createStorage(),
   })
-  expect(readStatuses(page)).not.toContain('not saved')
+  expect(page.queryByRole('alert')).toBeNull()
   await clickPowerButton(page, 'n1')
-  expect(readStatuses(page)).toContain('not saved')
   await clickPowerButton(page, 'n2')
-  expect(readStatuses(page)).not.toContain('not saved')
+  expect(page.getByRole('alert')).toHaveTextContent('Not saved')
   await clickButton(page, storyTitle('demo-commit'))
   await clickButton(page, BACK)
   await page.reload()

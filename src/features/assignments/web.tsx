@@ -51,8 +51,8 @@ function LayoutWrapper({ children }: { readonly children: ReactNode }) {
   const source = useStorySelector(({ context }) => (context.resumes ? null : context.source))
   const isWaiting = useStarted().source !== source && source !== null && mode === 'received'
   usePlaybackHold(isWaiting)
-  const getDraftLink: TaskPanel['getLink'] = async (use) =>
-    (await import('./web/Authoring.tsx')).getDraftLink(lang, use)
+  const getDraftLink: TaskPanel['getLink'] = async () =>
+    (await import('./web/Authoring.tsx')).getDraftLink(lang)
   if (isWaiting) return <BriefScreen onBegin={() => useStarted.setState({ source })} />
   const task: TaskPanel | null = mode && {
     title: labels[`${mode}Tab`],

@@ -57,8 +57,10 @@ export const shell = {
   'draft.unplayable':
     'A story cannot replay this run within its limits: play a shorter one, or copy the link.',
   'draft.too-long': 'This run exceeds a story’s limits: reset it, and play only the part that you need.',
-  notStored:
-    'This browser’s storage is blocked or full, so your work is not saved here. To keep it, copy its link from Share.',
+  notSaved: 'Not saved: this browser’s storage is full or blocked.',
+  saveFiles: (p: { n: number }) => (p.n === 1 ? 'Save as a file' : `Save as ${p.n} files`),
+  outdatedRun:
+    'This is an outdated copy of your cluster. Its last actions were not saved, because the browser’s storage was full.',
   privateOpen: 'Sharing is off, because this run starts from your files.',
   storyLinkCopied: 'Link copied: it plays your story.',
   tooLargeForLink: 'This run is too large for a link. Undo its largest writes, and try again.',
@@ -137,6 +139,7 @@ export const embed = {
   showMe: 'Show me',
   'no-quorum': 'Too few servers are running, or can reach each other.',
   'no-leader': 'Nobody leads now. Whose timer will run out first?',
+  noTimers: 'Nobody leads now, and no election starts by itself.',
   electing: (p: { name: string }) => `${p.name} is asking for votes…`,
   leads: (p: { name: string; up: number; of: number }) =>
     `${p.name} leads, with ${p.up} of ${p.of} servers running.`,

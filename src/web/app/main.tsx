@@ -3,6 +3,7 @@ import * as features from '../../features/web.ts'
 import * as featureTexts from '../../features/texts.ts'
 import { installFeatureTexts } from '../../i18n/translator.ts'
 import { canRunHere } from '../boot/handoff.ts'
+import { UnsavedBar } from '../layouts/regions/UnsavedBar.tsx'
 import { RunScreen } from '../layouts/RunScreen.tsx'
 import { installFeatures, setPictureImporter } from '../session/pages/features.ts'
 import { getPage } from '../session/pages/pages.ts'
@@ -29,6 +30,7 @@ function CurrentPage() {
   const route = useApp((state) => state.route)
   return (
     <>
+      <UnsavedBar />
       {getPage(route.page).render?.(route) ?? <RunScreen />}
       <FeatureSlot name="overlay" />
     </>

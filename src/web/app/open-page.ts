@@ -9,7 +9,6 @@ import { PRIVATE_DATA_OPEN_MESSAGE } from '../session/url/session-link.ts'
 import type { Session } from '../session/session.ts'
 import { hasStartedCourse } from '../session/store/progress.ts'
 import { mayUseBrowserStorage, readBrowserStorage } from '../session/store/browser-storage.ts'
-import { storageFailure } from '../session/work/work-store.ts'
 import { urlHashToDestination } from './page-url.ts'
 import { readHistoryRunId, returnToArticle, startRouter } from './router.ts'
 import { waitForWorker } from '../boot/handoff.ts'
@@ -64,7 +63,7 @@ export function createSessionFromUrl(
   const session = liveRun ? withLivePage(created) : created
   const api = installPublicApi(withSender(session, 'host'), window, () => drawn(session))
   if (boot !== undefined) boot.retry = () => retryLoading(session)
-  protectWork(session)
+  saveBeforeLeaving(session)
   trackProgress(session)
   syncTempoToStory(session)
   if (location.hash.length < 2 && hasStartedCourse())
@@ -92,17 +91,11 @@ export function createSessionFromUrl(
   return session
 }
 
-/** Saves the playhead before the page goes away, and says once if the reader's work cannot be stored. */
-function protectWork(session: Session): void {
+/** Saves the playhead before the page goes away. */
+function saveBeforeLeaving(session: Session): void {
   addEventListener('pagehide', () => session.runs.save())
   // A phone discards a hidden tab without another event.
   document.addEventListener('visibilitychange', () => session.runs.save())
-  const report = (): void => {
-    const text = getTranslator(session.store.getState().view.lang)('shell.notStored')
-    session.showNotice('info', text, { staysUntilAction: true })
-  }
-  // The action that could not be saved may post a notice of its own.
-  storageFailure.subscribe(() => void session.settled().then(report))
 }
 
 /**

@@ -179,3 +179,13 @@ export function clickStory(page: Page, name: string, scope = page.document.body)
   const [button] = within(scope).getAllByRole('button', { name: (label) => label.includes(storyTitle(name)) })
   return page.user.click(button!)
 }
+
+/** Drops a file on the page. */
+export async function dropFile(page: Page, name: string, bytes: Uint8Array<ArrayBuffer>): Promise<void> {
+  const file = new page.window.File([bytes], name)
+  const items = [{ webkitGetAsEntry: () => null, getAsFile: () => file }]
+  const event = Object.assign(new page.window.Event('drop', { cancelable: true }), {
+    dataTransfer: { types: ['Files'], items },
+  })
+  await page.call(() => page.window.dispatchEvent(event))
+}

@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest'
 
 import { parseStoryPage } from '../../../story/page/parse-page.ts'
-import { removeSolutions } from './student-copy.ts'
+import { createStudentCopy, formatLineRanges } from './student-copy.ts'
+
+const removeSolutions = (text: string): string => createStudentCopy(text).text
 
 const TASK = '# Task\n\n```lab\ngoal n1 is down\n```\n\nDo it.\n\n'
 const SOLUTION = '```lab solution\ncrash n1\n```\n\n'
@@ -59,4 +61,9 @@ test('a labeled solution is removed if the task is above the setup', () => {
 
 test('a page without a solution is unchanged', () => {
   expect(removeSolutions(TASK + HINTS)).toBe(TASK + HINTS)
+})
+
+test('the lines that are left out are listed as ranges', () => {
+  const { leftOut } = createStudentCopy(`${TASK}${SOLUTION}${NEAR_MISS}${SUMMARY}`)
+  expect(formatLineRanges(leftOut)).toBe('9–12, 20–22')
 })

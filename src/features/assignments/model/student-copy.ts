@@ -5,17 +5,37 @@ import { AFTER_SOLUTION_LABEL, SOLUTION_HEADING } from './teacher-words.ts'
 /** One-based line numbers. The end is exclusive. */
 type LineRange = readonly [from: number, to: number]
 
+/** An assignment, split into what students get and the rest. */
+export interface StudentCopy {
+  readonly text: string
+  /** The one-based numbers of the lines that it lacks, in ascending order. */
+  readonly leftOut: readonly number[]
+}
+
 /**
  * Returns an assignment as students get it: without anything from its first `lab solution` block on, or from the text
  * that announces that block. Only near misses stay. A page that does not parse is cut off at its first solution.
  */
-export function removeSolutions(text: string): string {
+export function createStudentCopy(text: string): StudentCopy {
   const lines = text.split('\n')
   const page = parseStoryPage(text)
-  const first = lines.findIndex((line) => line.includes('lab solution'))
-  if (!page.ok) return first < 0 ? text : lines.slice(0, first).join('\n')
-  const ranges = findSolutions(page.value.blocks, Infinity)
-  return lines.filter((_, i) => !ranges.some(([from, to]) => from <= i + 1 && i + 1 < to)).join('\n')
+  const first = lines.findIndex((line) => /lab\s+solution/i.test(line))
+  const unparsed: readonly LineRange[] = first < 0 ? [] : [[first + 1, Infinity]]
+  const ranges = page.ok ? findSolutions(page.value.blocks, Infinity) : unparsed
+  const isLeftOut = (line: number): boolean => ranges.some(([from, to]) => from <= line && line < to)
+  return {
+    text: lines.filter((_, i) => !isLeftOut(i + 1)).join('\n'),
+    leftOut: lines.map((_, i) => i + 1).filter(isLeftOut),
+  }
+}
+
+/** Formats ascending line numbers as ranges, such as `3, 7–12`. */
+export function formatLineRanges(lines: readonly number[]): string {
+  const ends = lines.filter((line, i) => lines[i + 1] !== line + 1)
+  return lines
+    .filter((line, i) => lines[i - 1] !== line - 1)
+    .map((from, i) => (from === ends[i] ? String(from) : `${from}–${ends[i]}`))
+    .join(', ')
 }
 
 function findSolutions(blocks: readonly StoryMarkdownBlock[], end: number): readonly LineRange[] {

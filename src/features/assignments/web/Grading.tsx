@@ -45,6 +45,7 @@ const { useDraft: useStudentGrades } = createDraftStore({
   empty: NO_GRADES,
   fields: ['pasted'],
   lasts: () => 'tab',
+  fileName: 'class-list.txt',
 })
 
 const change = useStudentGrades.setState

@@ -15,7 +15,7 @@ import controls from '../../../web/ui/kit/controls.module.css'
 import { useWorkerQuery } from '../../../web/ui/shared/use-worker-query.ts'
 import { CopyLinkButton, OpenOrSaveStoryLinks, EditorPanelFrame, EditorStatusStrip } from './EditorFrame.tsx'
 import { draftStory } from '../../../web/ui/share/draft-story.ts'
-import { EarlierDraftsMenu } from './EarlierDraftsMenu.tsx'
+import { EarlierDrafts } from './EarlierDrafts.tsx'
 import { openDraft, useDraft, wrapScriptAsStory, isCaretInLabScript } from './script-draft.ts'
 import styles from './Authoring.module.css'
 import { storyPageUrl } from '../../../web/ui/shared/links.ts'
@@ -24,7 +24,7 @@ import { listAuthorNotes } from '../../../story/story.ts'
 import { proseToTextParts } from '../../../i18n/prose-parts.ts'
 import { RichText } from '../../../web/ui/shared/RichText.tsx'
 import { sideViewToViewState } from '../../../web/session/store/side-view-state.ts'
-import { removeSolutions } from '../model/student-copy.ts'
+import { createStudentCopy, formatLineRanges } from '../model/student-copy.ts'
 import { findPreview } from '../model/draft-preview.ts'
 
 const MAX_SUGGESTIONS = 8
@@ -41,12 +41,12 @@ export async function editRunAsStory(session: Session): Promise<void> {
   session.navigate({ page: 'editor', editor: 'script' })
 }
 
-/** Returns the link that plays the editor's text. Only a figure's has the solution, which its *Show me* plays. */
-export function getDraftLink(lang: Lang, use: 'link' | 'figure'): string {
+/** Returns the link that plays the editor's text. It lacks an assignment's solution. */
+export function getDraftLink(lang: Lang): string {
   const { someScript, scriptEnd } = getLanguagePack(lang).authoring
   const { typed, version } = useDraft.getState()
   const text = addStoryVersion(wrapScriptAsStory(typed, someScript, scriptEnd).text, version)
-  return storyPageUrl(use === 'figure' ? text : removeSolutions(text))
+  return storyPageUrl(createStudentCopy(text).text)
 }
 
 export function ScriptEditorPanel() {
@@ -56,6 +56,7 @@ export function ScriptEditorPanel() {
   const field = useRef<HTMLTextAreaElement>(null)
   const [{ from, words }, suggest] = useState(NONE)
   const lines = typed.split('\n')
+  const { leftOut } = useMemo(() => createStudentCopy(typed), [typed])
   const write = (text: string, at: number): void => {
     useDraft.setState({ typed: text, caret: at })
     suggest(NONE)
@@ -78,7 +79,7 @@ export function ScriptEditorPanel() {
     accept(words[0])
   }
   return (
-    <EditorPanelFrame title={t('scriptHead')} tools={<EarlierDraftsMenu />}>
+    <EditorPanelFrame title={t('scriptHead')} tools={<EarlierDrafts />}>
       <div className={styles.editor}>
         <div>
           {/* An invisible copy of the text wraps as the field does, which places the line numbers. */}
@@ -88,6 +89,7 @@ export function ScriptEditorPanel() {
                 key={index}
                 data-fault={error?.line === index + 1 || undefined}
                 data-warning={warnedLines.includes(index + 1) || undefined}
+                data-left-out={leftOut.includes(index + 1) || undefined}
                 data-text={line}
               />
             ))}
@@ -109,6 +111,14 @@ export function ScriptEditorPanel() {
           />
         </div>
       </div>
+      {leftOut.length > 0 && (
+        <figure className={styles.leftOut} aria-label={t('leftOut', { lines: formatLineRanges(leftOut) })}>
+          <figcaption>{t('leftOut', { lines: formatLineRanges(leftOut) })}</figcaption>
+          <pre translate="no" tabIndex={0}>
+            {leftOut.flatMap((line) => lines[line - 1] || []).join('\n')}
+          </pre>
+        </figure>
+      )}
       {words.length > 0 ? (
         <p className={styles.under} role="group" aria-label={t('suggestions')}>
           {words.slice(0, MAX_SUGGESTIONS).map((word, index) => (
@@ -203,7 +213,9 @@ export function ScriptEditorStrip() {
     }
   }, [session, preview, isFresh, lineOffset])
   const page = story === null || story.steps.length === 0 ? null : addStoryVersion(text, story.version)
-  const studentPage = useMemo(() => (page === null ? '' : removeSolutions(page)), [page])
+  const studentPage = useMemo(() => createStudentCopy(page ?? '').text, [page])
+  // The page may have more front matter than the typed text, whose line numbers the author sees.
+  const { leftOut } = useMemo(() => createStudentCopy(typed), [typed])
   const caption = lineOffset === 0 ? preview?.caption : undefined
   const render = (prose: StoryProse | null) => (
     <RichText parts={proseToTextParts(prose ?? [], caption?.values ?? {}, latest?.lang ?? t.lang)} />
@@ -237,7 +249,9 @@ export function ScriptEditorStrip() {
     >
       <CopyLinkButton
         link={page === null ? null : storyPageUrl(studentPage)}
-        hint={t(page === null || page === studentPage ? 'inTheLink' : 'withoutSolution')}
+        hint={
+          leftOut.length === 0 ? t('inTheLink') : t('withoutSolution', { lines: formatLineRanges(leftOut) })
+        }
       />
     </EditorStatusStrip>
   )

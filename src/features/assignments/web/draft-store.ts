@@ -4,9 +4,11 @@ import { migrateTabDraft } from '../../../migrations/stored-work.ts'
 import {
   mayUseBrowserStorage,
   readStoredJson,
+  requestPersistentStorage,
   type StorageScope,
   writeBrowserStorage,
 } from '../../../web/session/store/browser-storage.ts'
+import { listOldRunKeys } from '../../../web/session/work/kept-run.ts'
 import { createWorkId, type Saved, WorkStore } from '../../../web/session/work/work-store.ts'
 
 /** Each tab in which a text is edited adds a draft. */
@@ -19,22 +21,27 @@ interface DraftKind<T, Field extends keyof T> {
   readonly fields: readonly [Field, ...Field[]]
   /** How long a draft lasts. */
   readonly lasts: (draft: Pick<T, Field>) => StorageScope
+  /** The name of the file that is offered while the text cannot be stored. */
+  readonly fileName: string
 }
 
 export interface DraftStore<T, Draft> {
   readonly useDraft: UseBoundStore<StoreApi<T>>
   /** Opens another draft, and keeps the open one. With the `id` of a listed draft, it continues that one. */
   readonly open: (draft: Draft, id?: string) => void
-  /** Lists the drafts that outlast their tab, newest first, except the open one. */
-  readonly listOthers: () => readonly Saved<Draft>[]
+  /** Lists the drafts that outlast their tab, newest first. */
+  readonly list: () => readonly Saved<Draft>[]
+  /** Deletes a draft from the browser. If it is open, the editor starts over. */
+  readonly remove: (draft: Draft) => void
 }
 
-/** Creates the state of an editor. It starts with this tab's draft, or else with the latest in the browser. */
+/** Creates the state of an editor. It starts with this tab's draft. Another tab's may be someone else's, so it opens only when asked. */
 export function createDraftStore<T extends object, Field extends keyof T & string>({
   name,
   empty,
   fields,
   lasts,
+  fileName,
 }: DraftKind<T, Field>): DraftStore<T, Pick<T, Field>> {
   type Draft = Pick<T, Field>
   const [text] = fields
@@ -52,30 +59,36 @@ export function createDraftStore<T extends object, Field extends keyof T & strin
       includes: (draft, older) => draft[text] === older[text],
       toJson: pick,
       parse,
+      listExpendable: (_, scope) => listOldRunKeys(scope),
+      toFile: (draft) => new File([String(draft[text])], fileName, { type: 'text/plain;charset=utf-8' }),
     },
     mayUseBrowserStorage(),
   )
   const migrated = parse(migrateTabDraft(name, takeFromTab))
   if (migrated !== null) drafts.save(createWorkId(), migrated)
-  const [own] = drafts.listOwn()
-  const latest = own ?? drafts.listOthers()[0]
+  const [latest] = drafts.listOwn()
   let id = latest?.id ?? createWorkId()
-  // The other tab's draft stays as it is, and a reload must not bring a later one here.
-  if (own === undefined && latest !== undefined) drafts.save(id, latest.value, 'tab')
   const useDraft = create<T>(() => ({ ...empty, ...latest?.value }))
   useDraft.subscribe((now, before) => {
-    if (now[text] !== before[text]) drafts.save(id, pick(now))
+    if (now[text] === before[text]) return
+    drafts.save(id, pick(now))
+    if (lasts(now) === 'browser') requestPersistentStorage()
   })
+  const open = (draft: Draft, next = createWorkId()): void => {
+    id = next
+    useDraft.setState(draft as Partial<T>)
+  }
   return {
     useDraft,
-    open: (draft, next = createWorkId()) => {
-      id = next
-      useDraft.setState(draft as Partial<T>)
-    },
-    listOthers: () =>
+    open,
+    list: () =>
       [...drafts.listOwn(), ...drafts.listOthers()]
-        .filter(({ value }) => lasts(value) === 'browser' && value[text] !== useDraft.getState()[text])
+        .filter(({ value }) => lasts(value) === 'browser')
         .sort((a, b) => b.savedAt - a.savedAt),
+    remove: (draft) => {
+      drafts.remove(draft)
+      if (draft[text] === useDraft.getState()[text]) open(pick(empty))
+    },
   }
 }
 

@@ -40,12 +40,14 @@ const EMPTY_DRAFT: Draft = {
 export const {
   useDraft,
   open: openDraft,
-  listOthers: listEarlierDrafts,
+  list: listDrafts,
+  remove: deleteDraft,
 } = createDraftStore({
   name: 'script',
   empty: EMPTY_DRAFT,
   fields: ['typed', 'original', 'caret'],
   lasts: ({ typed, original }) => (typed === original || typed.trim() === '' ? 'tab' : 'browser'),
+  fileName: 'draft.md',
 })
 
 /** The script editor's text, converted to a story page. */

@@ -59,3 +59,34 @@ export function writeBrowserStorage(
     return false
   }
 }
+
+/**
+ * Stores a value. If storage is full, it removes as many of the `expendable` keys as it takes, in their order. Returns false
+ * if that is not enough, and then nothing has been removed.
+ */
+export function writeMakingRoom(
+  key: string,
+  value: string,
+  scope: StorageScope,
+  listExpendable: () => readonly string[],
+): boolean {
+  if (writeBrowserStorage(key, value, scope)) return true
+  const removed = new Map<string, string | null>()
+  for (const old of listExpendable().filter((one) => one !== key)) {
+    removed.set(old, readBrowserStorage(old, scope))
+    writeBrowserStorage(old, null, scope)
+    if (writeBrowserStorage(key, value, scope)) return true
+  }
+  for (const [old, text] of removed) writeBrowserStorage(old, text, scope)
+  return false
+}
+
+let hasAskedToPersist = false
+
+/** Asks the browser, once per page load, not to evict the site's storage. Firefox asks the user in turn. */
+export function requestPersistentStorage(): void {
+  if (hasAskedToPersist || !mayUseBrowserStorage()) return
+  hasAskedToPersist = true
+  // Only a secure context has `navigator.storage`.
+  void (navigator as Partial<Navigator>).storage?.persist().catch(() => undefined)
+}

@@ -7,7 +7,8 @@ import { DEFAULT_RECORDING, hasSameSetup } from '../../../model/recording/defaul
 import { parseRecording } from '../../../model/recording/recording-parse.ts'
 import { type Recording, recordingToJson } from '../../../model/recording/recording.ts'
 import { type IdentifiedRun, type KeptRun, RUN_ORIGINS, type RunOrigin } from '../store/app-state.ts'
-import { createWorkId, type WorkKind } from './work-store.ts'
+import type { StorageScope } from '../store/browser-storage.ts'
+import { createWorkId, readStoredItems, type WorkKind } from './work-store.ts'
 
 export function identify(value: KeptRun): IdentifiedRun {
   return { id: createWorkId(), value }
@@ -84,7 +85,7 @@ export const RUNS: WorkKind<KeptRun> = {
     return hasSameSetup(run.recording, DEFAULT_RECORDING) ? 'tab' : 'browser'
   },
   groupOf: (run) => {
-    const count = run.userActions.length + run.branches.redo.length
+    const count = countActions(run)
     if (run.whatIf !== undefined && count === 0) return 'what-if'
     const size = count === 0 ? 'untouched' : count <= FEW_ACTIONS ? 'tried' : 'worked on'
     return run.origin === 'page' ? 'page' : `${run.origin === 'own' ? 'own' : 'other'}, ${size}`
@@ -100,6 +101,32 @@ export const RUNS: WorkKind<KeptRun> = {
     (older.branches.patches.length === 0 || deepEqual(branches, older.branches)),
   toJson: keptRunToJson,
   parse: parseKeptRun,
+  listExpendable: (run, scope) =>
+    sortByWorth(readStoredItems(RUNS, scope).filter(({ value }) => rateWorth(value) <= rateWorth(run))),
+  toFile: ({ recording }) =>
+    new File([JSON.stringify(recordingToJson(recording))], 'cluster.json', { type: 'application/json' }),
+}
+
+/** Lists the storage keys of all kept runs but the latest, in the order in which they make room for other work. */
+export function listOldRunKeys(scope: StorageScope): readonly string[] {
+  return sortByWorth(readStoredItems(RUNS, scope).slice(1))
+}
+
+/** Returns the keys of runs that are listed newest first: those with the least of the reader's work first, and then the oldest. */
+function sortByWorth(runs: readonly { readonly key: string; readonly value: KeptRun }[]): readonly string[] {
+  return runs
+    .toReversed()
+    .sort((a, b) => rateWorth(a.value) - rateWorth(b.value))
+    .map(({ key }) => key)
+}
+
+/** Returns 0 for a run of a few actions, and for a longer one 1, or 2 if the reader has started it. */
+function rateWorth(run: KeptRun): number {
+  return countActions(run) <= FEW_ACTIONS ? 0 : run.origin === 'own' ? 2 : 1
+}
+
+function countActions({ userActions, branches }: KeptRun): number {
+  return userActions.length + branches.redo.length
 }
 
 function keptRunToJson({ whatIf, ...run }: KeptRun): unknown {

@@ -159,11 +159,9 @@ export class RunKeeper {
   }
 
   /** Returns the reader's own run: this tab's, or else the latest in the browser. */
-  findOwn(): IdentifiedRun | undefined {
-    return (
-      this.findLast((origin) => origin === 'own') ??
-      this.runs.listOthers().find(({ value }) => value.origin === 'own')
-    )
+  findOwn(): Saved<KeptRun> | undefined {
+    const isOwn = ({ value }: IdentifiedRun): boolean => value.origin === 'own'
+    return this.runs.listOwn().find(isOwn) ?? this.runs.listOthers().find(isOwn)
   }
 
   /** Lists the runs with the reader's work in them, newest first, except the one on screen. */

@@ -5,6 +5,7 @@ import {
   listStoredKeys,
   readStoredJson,
   writeBrowserStorage,
+  writeMakingRoom,
   type StorageScope,
 } from '../store/browser-storage.ts'
 
@@ -23,6 +24,10 @@ export interface WorkKind<T> {
   toJson(value: T): unknown
   /** Returns null for a damaged item. */
   parse(json: unknown): T | null
+  /** Lists the storage keys that may be deleted to make room for `value`, in that order. */
+  listExpendable(value: T, scope: StorageScope): readonly string[]
+  /** Returns the file that the page offers while an item cannot be stored. */
+  toFile(value: T): File
 }
 
 export interface Saved<T> {
@@ -30,14 +35,23 @@ export interface Saved<T> {
   readonly id: string
   /** In Unix milliseconds. */
   readonly savedAt: number
+  /** Whether it lacks later changes, which could not be stored. */
+  readonly isOutdated: boolean
   readonly value: T
 }
 
 /** `copy` is the key of its copy in localStorage. */
 type Item<T> = Saved<T> & Pick<StoredWork, 'copy'>
 
-/** Whether some of the reader's work could not be stored since the page loaded. */
-export const storageFailure = createStore(() => ({ hasFailed: false }))
+/** An item whose latest version could not be stored. */
+export interface UnsavedItem {
+  readonly kind: string
+  readonly id: string
+  readonly toFile: () => File
+}
+
+/** The items that are not saved now, newest first. */
+export const unsavedWork = createStore<{ readonly items: readonly UnsavedItem[] }>(() => ({ items: [] }))
 
 export function createWorkId(): string {
   return crypto.getRandomValues(new Uint32Array(2)).join('-')
@@ -71,31 +85,69 @@ export class WorkStore<T> {
       )
     return this.read('browser')
       .filter((item) => !isKnown(item))
-      .map(({ savedAt, value }) => ({ id: createWorkId(), savedAt, value }))
+      .map(({ savedAt, isOutdated, value }) => ({ id: createWorkId(), savedAt, isOutdated, value }))
   }
 
   /** Adds or updates an item, which becomes the newest. */
-  save(id: string, value: T, wanted = this.kind.lasts(value)): void {
+  save(id: string, value: T): void {
     const before = this.items.find((item) => item.id === id)
     const savedAt = Math.max(Date.now(), (this.items[0]?.savedAt ?? 0) + 1)
-    const lasts = this.isPersistent ? wanted : 'page'
+    const lasts = this.isPersistent ? this.kind.lasts(value) : 'page'
     const hasCopy = lasts === 'browser' && before !== undefined && this.ownsCopy(before)
-    const item: Item<T> = { id, savedAt, value, copy: hasCopy ? before.copy : createWorkId() }
+    const copy = hasCopy ? before.copy : createWorkId()
+    const item: Item<T> = { id, savedAt, isOutdated: false, value, copy }
     const all = [item, ...this.items.filter((other) => other !== before)]
     const surplus = this.listSurplus(all)
     this.items = all.filter((one) => !surplus.includes(one))
-    for (const old of surplus) this.write('tab', old.id, null)
-    if (lasts === 'page') return void this.write('tab', id, null)
-    const stored: StoredWork = { version: STORED_WORK_VERSION, ...item, value: this.kind.toJson(value) }
+    for (const old of surplus) this.forget(old.id)
+    if (lasts === 'page') return this.forget(id)
+    const json = this.kind.toJson(value)
+    const stored: StoredWork = { version: STORED_WORK_VERSION, id, copy, savedAt, outdated: 0, value: json }
     const text = JSON.stringify(stored)
+    const write = (scope: StorageScope, key: string): boolean =>
+      writeMakingRoom(this.keyOf(key), text, scope, () => this.kind.listExpendable(value, scope))
+    const isInTab = write('tab', id)
     // An outdated item would win over the URL after a reload.
-    if (!this.write('tab', id, text)) this.write('tab', id, null)
-    if (lasts === 'browser' && this.write('browser', item.copy, text) && !hasCopy) this.pruneCopies(item)
+    if (!isInTab) this.erase('tab', id)
+    const isSaved = lasts === 'tab' ? isInTab : write('browser', copy)
+    if (isSaved && lasts === 'browser' && !hasCopy) this.pruneCopies(item)
+    if (!isSaved && hasCopy) this.markOutdated(copy)
+    this.setUnsaved(id, isSaved ? null : () => this.kind.toFile(value))
+  }
+
+  /** Deletes every item that `value` includes, from this tab and from the browser. Other open tabs keep their own. */
+  remove(value: T): void {
+    const isIncluded = (item: Item<T>): boolean => this.kind.includes(value, item.value)
+    const own = this.items.filter(isIncluded)
+    this.items = this.items.filter((item) => !own.includes(item))
+    for (const { id } of own) this.forget(id)
+    for (const { copy } of [...own, ...this.read('browser').filter(isIncluded)]) this.erase('browser', copy)
   }
 
   /** A duplicated tab inherits its items with their keys. The second of the two to save finds that the copy has changed. */
   private ownsCopy({ copy, savedAt }: Item<T>): boolean {
-    return migrateStoredWork(readStoredJson(this.keyOf(copy)))?.savedAt === savedAt
+    const stored = migrateStoredWork(readStoredJson(this.keyOf(copy)))
+    return stored?.savedAt === savedAt || stored?.outdated === 1
+  }
+
+  private markOutdated(copy: string): void {
+    const stored = migrateStoredWork(readStoredJson(this.keyOf(copy)))
+    if (stored?.outdated === 0)
+      writeBrowserStorage(this.keyOf(copy), JSON.stringify({ ...stored, outdated: 1 }))
+  }
+
+  /** Lists an item among the unsaved ones, or with null takes it off that list. */
+  private setUnsaved(id: string, toFile: UnsavedItem['toFile'] | null): void {
+    const { items } = unsavedWork.getState()
+    const others = items.filter((item) => item.id !== id)
+    if (toFile !== null) unsavedWork.setState({ items: [{ kind: this.kind.name, id, toFile }, ...others] })
+    else if (others.length < items.length) unsavedWork.setState({ items: others })
+  }
+
+  /** Removes an item from this tab's storage. */
+  private forget(id: string): void {
+    this.erase('tab', id)
+    this.setUnsaved(id, null)
   }
 
   private pruneCopies(added: Item<T>): void {
@@ -103,7 +155,7 @@ export class WorkStore<T> {
     const distinct = others.filter(({ value }) => !this.kind.includes(added.value, value))
     const surplus = this.listSurplus([added, ...distinct])
     for (const old of others)
-      if (!distinct.includes(old) || surplus.includes(old)) this.write('browser', old.copy, null)
+      if (!distinct.includes(old) || surplus.includes(old)) this.erase('browser', old.copy)
   }
 
   /** Returns the items of a list, newest first, that exceed the limit of their group. */
@@ -114,29 +166,41 @@ export class WorkStore<T> {
     )
   }
 
-  /** Items that this version cannot read stay in storage, untouched. */
   private read(scope: StorageScope, except?: string): readonly Item<T>[] {
-    if (!this.isPersistent) return []
-    return listStoredKeys(this.keyOf(''), scope)
-      .filter((key) => except === undefined || key !== this.keyOf(except))
-      .flatMap((key) => {
-        const stored = migrateStoredWork(readStoredJson(key, scope))
-        const value = stored && this.kind.parse(stored.value)
-        return stored && value !== null
-          ? [{ id: stored.id, savedAt: stored.savedAt, copy: stored.copy, value }]
-          : []
-      })
-      .sort((a, b) => b.savedAt - a.savedAt)
+    return this.isPersistent ? readStoredItems(this.kind, scope, except) : []
   }
 
-  private write(scope: StorageScope, key: string, text: string | null): boolean {
-    const isWritten = !this.isPersistent || writeBrowserStorage(this.keyOf(key), text, scope)
-    if (!isWritten && text !== null && !storageFailure.getState().hasFailed)
-      storageFailure.setState({ hasFailed: true })
-    return isWritten
+  private erase(scope: StorageScope, key: string): void {
+    if (this.isPersistent) writeBrowserStorage(this.keyOf(key), null, scope)
   }
 
   private keyOf(key: string): string {
-    return `work.${this.kind.name}.${key}`
+    return toStorageKey(this.kind, key)
   }
+}
+
+/**
+ * Reads the stored items of a kind with their storage keys, newest first. Those that this version cannot read stay in
+ * storage, untouched.
+ * @param except The ID or the copy of an item that need not be parsed.
+ */
+export function readStoredItems<T>(
+  kind: WorkKind<T>,
+  scope: StorageScope,
+  except?: string,
+): readonly (Item<T> & { readonly key: string })[] {
+  return listStoredKeys(toStorageKey(kind, ''), scope)
+    .filter((key) => except === undefined || key !== toStorageKey(kind, except))
+    .flatMap((key) => {
+      const stored = migrateStoredWork(readStoredJson(key, scope))
+      const value = stored && kind.parse(stored.value)
+      if (stored === null || value === null) return []
+      const { id, savedAt, copy, outdated } = stored
+      return [{ key, id, savedAt, copy, isOutdated: outdated === 1, value }]
+    })
+    .sort((a, b) => b.savedAt - a.savedAt)
+}
+
+function toStorageKey({ name }: { readonly name: string }, key: string): string {
+  return `work.${name}.${key}`
 }

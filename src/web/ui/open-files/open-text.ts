@@ -1,13 +1,16 @@
 import { decodeText } from '../../../base/decode-text.ts'
 import { err, ok, type Result } from '../../../base/result.ts'
 import type { UserError } from '../../../model/errors/user-error.ts'
+import { posAtEndOfInstant } from '../../../model/position.ts'
+import { parseRecordingText } from '../../../model/recording/recording-parse.ts'
+import { RECORDING_LIMITS } from '../../../model/recording/recording.ts'
 import { compressTextForUrl } from '../../../model/recording/text-link.ts'
 import { MAX_PAGE_BYTES } from '../../../model/story-limits.ts'
 import type { Session } from '../../session/session.ts'
 import type { DroppedItem } from '../kit/files.ts'
 
 /**
- * Opens a single file that is a story, or shows why it cannot. Resolves to false for anything else, which may
+ * Opens a single file that is a story or a recording, or shows why it cannot. Resolves to false for anything else, which may
  * be a real etcd's.
  */
 export async function openTextFile(
@@ -15,6 +18,7 @@ export async function openTextFile(
   [file, other]: readonly DroppedItem[],
 ): Promise<boolean> {
   if (!(file instanceof File) || other !== undefined) return false
+  if (/\.json$/i.test(file.name)) return openRecordingFile(session, file).then(() => true)
   if (!/\.md$/i.test(file.name)) return false
   const text = await readTextFile(file, MAX_PAGE_BYTES)
   if (!text.ok) session.showError(text.error)
@@ -22,6 +26,17 @@ export async function openTextFile(
   else if (isStory(text.value)) openStory(session, text.value)
   else return false
   return true
+}
+
+/** Opens a recording at its last action. */
+async function openRecordingFile(session: Session, file: File): Promise<void> {
+  const text = await readTextFile(file, RECORDING_LIMITS.bytes)
+  if (!text.ok) return session.showError(text.error)
+  const parsed = parseRecordingText(text.value)
+  if (!parsed.ok) return session.showError({ why: 'bad-recording', problem: parsed.error })
+  const { cut, ...recording } = parsed.value
+  await session.startRun(recording, posAtEndOfInstant(recording.inputs.at(-1)?.pos.at ?? 0))
+  if (cut !== undefined) session.showError({ why: 'recording-cut', cut })
 }
 
 /** Reads a user's file with `decodeText`, unless it is larger than `maxBytes`. */

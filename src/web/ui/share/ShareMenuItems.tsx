@@ -50,7 +50,7 @@ export function ShareMenuItems() {
     if (!checkShareable(session)) return null
     if (!hasRun) return { text: location.href, confirmation: t('shell.pageLinkCopied') }
     if (getDraftLink !== undefined)
-      return { text: await getDraftLink('link'), confirmation: t('shell.storyLinkCopied') }
+      return { text: await getDraftLink(), confirmation: t('shell.storyLinkCopied') }
     const recording = session.recording()
     const note = getDisabledSafetyRules(recording.config).length > 0 ? ` ${t('rules.linkNote')}` : ''
     const link = toShareUrl(session.link(), recording)
@@ -58,7 +58,7 @@ export function ShareMenuItems() {
   }
   const buildEmbedCode = async (): Promise<Copy | null> => {
     if (!checkShareable(session)) return null
-    const link = getDraftLink ? await getDraftLink('figure') : toShareUrl(session.link(), session.recording())
+    const link = getDraftLink ? await getDraftLink() : toShareUrl(session.link(), session.recording())
     if (!checkOpens(link)) return null
     const site = findEmbedSite(link)
     const attributes = new Map(toEmbedAttributes(rewindToFirstAction(link, session.recording())))

@@ -9,7 +9,7 @@ export interface TaskPanel {
   /** Whether the stage only previews what the user writes in the panel. */
   readonly isStagePreview?: boolean
   /** Resolves to the link to what the user writes in the panel, which Share then offers instead of the preview's run. */
-  readonly getLink?: ((use: 'link' | 'figure') => Promise<string>) | undefined
+  readonly getLink?: (() => Promise<string>) | undefined
   /**
    * Replaces the caption area.
    * @param withNotices Wraps content so that the page's notices are shown with it.

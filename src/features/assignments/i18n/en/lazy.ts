@@ -4,7 +4,7 @@ import { GRADE_TEXTS, type GradeTexts } from '../../model/grade-texts.ts'
 /** Texts for the script editor, grading and received assignments. */
 const authoring = {
   inTheLink: 'the link is all they need',
-  withoutSolution: 'without your solution',
+  withoutSolution: (p: { lines: string }) => `without lines ${p.lines}, which have your solution`,
   copyWithSolution: 'Copy a link with the solution',
   playIt: 'Play it in a new tab',
   saveMd: 'Save as .md',
@@ -48,6 +48,14 @@ const authoring = {
   noWrites: 'Each tick is an action. Where the line is hollow, no write was acknowledged.',
 
   earlierDrafts: 'Earlier drafts',
+  draftsIntro:
+    'These drafts are stored in this browser, with their solutions. On a shared computer, delete yours.',
+  draftOpen: 'open now',
+  draftDeleted: 'deleted',
+  draftOutdated: 'its last changes were not saved',
+  deleteDraft: (p: { name: string }) => `Delete “${p.name}”`,
+  restoreDraft: (p: { name: string }) => `Restore and open “${p.name}”`,
+  leftOut: (p: { lines: string }) => `The link and the embed code leave out these lines (${p.lines}):`,
   scriptHead: 'A script, or a story in Markdown',
   suggestions: 'Suggestions; Tab accepts the first',
   someScript: 'A script',

@@ -2,7 +2,7 @@ import type { Catalog } from '../../../../i18n/catalog.ts'
 
 const authoring: Catalog<'authoring'> = {
   inTheLink: '对方有这个链接就够了',
-  withoutSolution: '链接里不含你的解法',
+  withoutSolution: (p) => `不含第 ${p.lines} 行的解法`,
   copyWithSolution: '复制带解法的链接',
   playIt: '在新标签页里播放',
   saveMd: '保存为 .md',
@@ -44,6 +44,13 @@ const authoring: Catalog<'authoring'> = {
   noWrites: '每条竖线是一步操作；空心的那一段里，写入都不成功。',
 
   earlierDrafts: '以前的草稿',
+  draftsIntro: '这些草稿连同解法都保存在这个浏览器里。如果是公用电脑，请删除你的草稿。',
+  draftOpen: '正在编辑',
+  draftDeleted: '已删除',
+  draftOutdated: '最后的修改没有保存',
+  deleteDraft: (p) => `删除“${p.name}”`,
+  restoreDraft: (p) => `恢复并打开“${p.name}”`,
+  leftOut: (p) => `链接和嵌入代码不包含以下各行（${p.lines}）：`,
   scriptHead: '写脚本，或者用 Markdown 写故事',
   suggestions: '这里可以写的内容；按 Tab 选第一个',
   someScript: '一段脚本',

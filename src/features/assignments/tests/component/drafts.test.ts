@@ -1,9 +1,11 @@
 import { Storage } from 'happy-dom'
 import { readFileSync } from 'node:fs'
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
 
+import { createLimitedStorage } from '../../../../../tests/support/page/limited-storage.ts'
 import { openPage, type Page, type PageOptions } from '../../../../../tests/support/page/open-page.ts'
 import { chooseFromMenu, clickButton, fill, runLine } from '../../../../../tests/support/page/user-actions.ts'
+import { decodeStoryFromUrl } from '../../../../story/guide/guide.ts'
 
 const story = (title: string): string =>
   `# ${title}\n\n\`\`\`lab\nwait until somebody leads\n\`\`\`\n\nThe caption of ${title}.\n`
@@ -14,22 +16,24 @@ const openEditor = (options: PageOptions = {}) =>
 
 async function chooseDraft(page: Page, name: RegExp): Promise<void> {
   await clickButton(page, 'Earlier drafts')
-  await page.user.click(page.getByRole('menuitem', { name }))
+  await clickButton(page, name)
 }
 
-test('a draft outlasts its tab, and two tabs lose nothing to each other', async () => {
+test('a draft outlasts its tab, opens only when asked, and two tabs lose nothing to each other', async () => {
   const first = await openEditor()
   const { localStorage } = first
   await fill(first, getScript(first), story('First'))
   await first.close()
 
   const second = await openEditor({ localStorage })
-  expect(getScript(second)).toHaveValue(story('First'))
+  expect(second.document.body).not.toHaveTextContent('First')
+  expect(getScript(second)).not.toHaveValue(story('First'))
+  await chooseDraft(second, /^First/)
+  await fill(second, getScript(second), story('Second'))
   const third = await openEditor({ localStorage })
   await fill(third, getScript(third), story('Third'))
   await second.reload()
-  expect(getScript(second)).toHaveValue(story('First'))
-  await fill(second, getScript(second), story('Second'))
+  expect(getScript(second)).toHaveValue(story('Second'))
   for (const page of [second, third]) await page.close()
 
   const last = await openEditor({ localStorage })
@@ -58,6 +62,76 @@ test('in the editor, Share copies the link to the story', async () => {
   await chooseFromMenu(page, 'Share', 'Copy link')
   const other = await openPage(await page.readClipboard(), { reducedMotion: true })
   expect(other.api.drawn().caption).toContain('The caption of Mine.')
+})
+
+test('a deleted draft is gone from the browser and the editor, and can be restored at once', async () => {
+  const first = await openEditor()
+  const { localStorage } = first
+  await fill(first, getScript(first), story('Earlier'))
+  await first.close()
+  const page = await openEditor({ localStorage })
+  await fill(page, getScript(page), story('Open'))
+  const readStored = () => [localStorage, page.sessionStorage].flatMap((one) => Object.values(one)).join()
+  await clickButton(page, 'Earlier drafts')
+  await clickButton(page, 'Delete “Earlier”')
+  await clickButton(page, 'Delete “Open”')
+  expect(readStored()).not.toContain('The caption of')
+  await clickButton(page, 'Restore and open “Earlier”')
+  await page.reload()
+  expect(getScript(page)).toHaveValue(story('Earlier'))
+  expect(readStored()).not.toContain('The caption of Open')
+})
+
+const ASSIGNMENT = `# Task
+
+\`\`\`lab
+goal n1 is down
+\`\`\`
+
+Do it.
+
+\`\`\`lab solution
+crash n1
+\`\`\`
+
+Due Friday.`
+
+test('an assignment’s link and embed code have the same copy, and the editor shows what it lacks', async () => {
+  const page = await openEditor()
+  await fill(page, getScript(page), ASSIGNMENT)
+  expect(page.getByRole('figure', { name: /leave out these lines \(9–13\)/ })).toHaveTextContent(
+    /crash n1.*Due Friday/,
+  )
+  for (const item of ['Copy link', 'Copy embed code']) {
+    await chooseFromMenu(page, 'Share', item)
+    const id = /story="?([\w-]+)/.exec(await page.readClipboard())?.[1] ?? ''
+    expect(decodeStoryFromUrl({ kind: 'story', id }), item).toMatchObject({
+      value: { text: ASSIGNMENT.slice(0, ASSIGNMENT.indexOf('\n```lab solution')) },
+    })
+  }
+})
+
+test('a draft takes the room of old runs but the latest, and is offered whole if that is too little', async () => {
+  const { storage, fill: fillStorage } = createLimitedStorage()
+  for (const member of ['n1', 'n2']) {
+    const earlier = await openPage('#page=playground', { reducedMotion: true, localStorage: storage })
+    await runLine(earlier, `crash ${member}`)
+    await earlier.close()
+  }
+  const countRuns = () => Object.keys(storage).filter((key) => key.includes('work.run')).length
+  fillStorage()
+  const page = await openEditor({ localStorage: storage })
+  const persist = vi.fn(() => Promise.resolve(true))
+  Object.defineProperty(page.window.navigator, 'storage', { value: { persist } })
+  const long = `${ASSIGNMENT} ${'Really. '.repeat(1000)}`
+  await fill(page, getScript(page), long)
+  expect(countRuns()).toBe(2)
+  await clickButton(page, 'Save as a file')
+  expect(await page.downloads[0]?.text()).toBe(long)
+  await fill(page, getScript(page), ASSIGNMENT)
+  expect(countRuns()).toBe(1)
+  expect(page.queryByRole('button', { name: 'Save as a file' })).toBeNull()
+  expect(persist).toHaveBeenCalledOnce()
 })
 
 test('a pasted class list survives a reload, but not its tab', async () => {
