@@ -1,7 +1,7 @@
 /**
  * Upgrades the `lab` blocks of a story. Version 1 had more words for staging, and no plain story had a question. A story
  * that names no version is version 1 if it has a line that only version 1 accepted. Until version 2, a command's text needed
- * fewer quotes. Version 4 has the words of version 3, and does not play with a mistake.
+ * fewer quotes. Version 4 does not play with a mistake, and its exercises turn their election timers off themselves.
  */
 import { escapeRejectedCharacters, escapeWideSpaces } from './lab-line.ts'
 import { migrateStagingLine, restoreCloseUpParts, type LineWords } from './story-staging.ts'
@@ -53,7 +53,8 @@ export function inferStoryVersion(script: StoryScript): number {
   if (script.version !== null) return script.version
   if (isVersion1(script)) return 1
   const lines = script.blocks.flatMap((block) => block.lines)
-  return lines.some(({ text }) => listSpacedKeyAndValue(text).length > 0) ? 2 : STORY_VERSION
+  if (lines.some(({ text }) => listSpacedKeyAndValue(text).length > 0)) return 2
+  return stopTableExerciseTimers([lines]).flat().length > lines.length ? 3 : STORY_VERSION
 }
 
 /**
