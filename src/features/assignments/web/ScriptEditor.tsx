@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useRef, useState, type KeyboardEvent } from 'react'
+import { useEffect, useId, useMemo, useRef, useState, type KeyboardEvent } from 'react'
 
 import type { Lang } from '../../../base/lang.ts'
 import { getLanguagePack } from '../../../i18n/translator.ts'
@@ -57,6 +57,7 @@ export function ScriptEditorPanel() {
   const [{ from, words }, suggest] = useState(NONE)
   const lines = typed.split('\n')
   const { leftOut } = useMemo(() => createStudentCopy(typed), [typed])
+  const leftOutId = useId()
   const write = (text: string, at: number): void => {
     useDraft.setState({ typed: text, caret: at })
     suggest(NONE)
@@ -97,6 +98,7 @@ export function ScriptEditorPanel() {
           <textarea
             ref={field}
             aria-label={t('scriptHead')}
+            aria-describedby={leftOut.length > 0 ? leftOutId : undefined}
             aria-invalid={error !== null}
             spellCheck={false}
             autoCapitalize="off"
@@ -112,12 +114,9 @@ export function ScriptEditorPanel() {
         </div>
       </div>
       {leftOut.length > 0 && (
-        <figure className={styles.leftOut} aria-label={t('leftOut', { lines: formatLineRanges(leftOut) })}>
-          <figcaption>{t('leftOut', { lines: formatLineRanges(leftOut) })}</figcaption>
-          <pre translate="no" tabIndex={0}>
-            {leftOut.flatMap((line) => lines[line - 1] || []).join('\n')}
-          </pre>
-        </figure>
+        <p id={leftOutId} className={styles.leftOut}>
+          {t('leftOut', { lines: formatLineRanges(leftOut) })}
+        </p>
       )}
       {words.length > 0 ? (
         <p className={styles.under} role="group" aria-label={t('suggestions')}>

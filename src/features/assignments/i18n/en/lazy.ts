@@ -55,7 +55,7 @@ const authoring = {
   draftOutdated: 'its last changes were not saved',
   deleteDraft: (p: { name: string }) => `Delete “${p.name}”`,
   restoreDraft: (p: { name: string }) => `Restore and open “${p.name}”`,
-  leftOut: (p: { lines: string }) => `The link and the embed code leave out these lines (${p.lines}):`,
+  leftOut: (p: { lines: string }) => `Students do not get the hatched lines, ${p.lines}.`,
   scriptHead: 'A script, or a story in Markdown',
   suggestions: 'Suggestions; Tab accepts the first',
   someScript: 'A script',

@@ -50,7 +50,7 @@ const authoring: Catalog<'authoring'> = {
   draftOutdated: '最后的修改没有保存',
   deleteDraft: (p) => `删除“${p.name}”`,
   restoreDraft: (p) => `恢复并打开“${p.name}”`,
-  leftOut: (p) => `链接和嵌入代码不包含以下各行（${p.lines}）：`,
+  leftOut: (p) => `学生看不到带斜纹的第 ${p.lines} 行。`,
   scriptHead: '写脚本，或者用 Markdown 写故事',
   suggestions: '这里可以写的内容；按 Tab 选第一个',
   someScript: '一段脚本',

@@ -99,14 +99,14 @@ Due Friday.`
 test('an assignment’s link and embed code have the same copy, and the editor shows what it lacks', async () => {
   const page = await openEditor()
   await fill(page, getScript(page), ASSIGNMENT)
-  expect(page.getByRole('figure', { name: /leave out these lines \(9–13\)/ })).toHaveTextContent(
-    /crash n1.*Due Friday/,
-  )
+  expect(getScript(page)).toHaveAccessibleDescription('Students do not get the hatched lines, 9–13.')
+  const hatched = page.document.querySelectorAll<HTMLElement>('[data-left-out]')
+  expect(Array.from(hatched, ({ dataset }) => dataset.text)).toEqual(ASSIGNMENT.split('\n').slice(8))
   for (const item of ['Copy link', 'Copy embed code']) {
     await chooseFromMenu(page, 'Share', item)
     const id = /story="?([\w-]+)/.exec(await page.readClipboard())?.[1] ?? ''
     expect(decodeStoryFromUrl({ kind: 'story', id }), item).toMatchObject({
-      value: { text: ASSIGNMENT.slice(0, ASSIGNMENT.indexOf('\n```lab solution')) },
+      value: { text: `---\nversion: 4\n---\n${ASSIGNMENT.split('\n').slice(0, 8).join('\n')}` },
     })
   }
 })
