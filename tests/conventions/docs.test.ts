@@ -36,6 +36,7 @@ const EXAMPLE_FILES = [
   'docs/outage.txt',
   'docs/runbook.md',
   'docs/etcdscope',
+  'draft.md',
   'good.md',
   'utf16.md',
   'bad.md',

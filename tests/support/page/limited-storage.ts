@@ -5,7 +5,10 @@ export function createLimitedStorage() {
   const items = new Storage()
   let quota = Infinity
   const measure = (except?: string): number =>
-    Object.keys(items).reduce((sum, key) => sum + (key === except ? 0 : (key + items.getItem(key)).length), 0)
+    Object.keys(items).reduce(
+      (sum, key) => sum + (key === except ? 0 : `${key}${items.getItem(key)}`.length),
+      0,
+    )
   const setItem = (key: string, value: string): void => {
     if (measure(key) + key.length + value.length > quota) throw new DOMException('', 'QuotaExceededError')
     items.setItem(key, value)

@@ -113,6 +113,7 @@ function findReviewReasons(
     'two-labels': labels.length > 1,
     'two-names': otherName ?? false,
     'same-run': sameRuns.some((other) => nameOf(other) !== who),
+    timer: grade.ok && grade.value.isSolvedByTimer,
     'replay-differs': grade.ok && grade.value.replayDiffers && !grade.value.solved,
   }
   return (Object.keys(found) as ReviewReason[]).flatMap((reason) => {

@@ -8,6 +8,7 @@ const REVIEW_TEXTS = {
   'two-labels': () => 'the list has this link under several labels',
   'two-names': (p: Detail) => `the link was handed in under another name, ${p.detail}`,
   'same-run': () => 'another student has the same run',
+  timer: () => 'the run reaches the goal after an election that a timer started, and not the student',
   'replay-differs': () => 'the replay does not reach the goal',
 }
 

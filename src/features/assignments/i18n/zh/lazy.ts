@@ -111,6 +111,7 @@ const grades: Catalog<'grades'> = {
   'two-labels': () => '同一个链接有多个不同的备注',
   'two-names': (p) => `这个链接是以另一个名字（${p.detail}）提交的`,
   'same-run': () => '另一名学生的操作与它完全相同',
+  timer: () => '达成目标之前的那次选举是计时器发起的，而不是学生',
   'replay-differs': () => '重放没有达成目标',
   review: (p) => `待复核：${p.why}`,
   noLink: (p) => `第 ${p.n} 行没有作业链接`,

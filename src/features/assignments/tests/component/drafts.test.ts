@@ -71,7 +71,7 @@ test('a deleted draft is gone from the browser and the editor, and can be restor
   await first.close()
   const page = await openEditor({ localStorage })
   await fill(page, getScript(page), story('Open'))
-  const readStored = () => [localStorage, page.sessionStorage].flatMap((one) => Object.values(one)).join()
+  const readStored = () => [localStorage, page.sessionStorage].map((one) => Object.values(one).join()).join()
   await clickButton(page, 'Earlier drafts')
   await clickButton(page, 'Delete “Earlier”')
   await clickButton(page, 'Delete “Open”')

@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 
 import { getSubmissionLink, listSubmissionSamples } from '../../../../../tests/support/released.ts'
@@ -25,6 +26,13 @@ test.each(listSubmissionSamples())(
     })
   },
 )
+
+test('a submission that an election timer has solved needs review', async () => {
+  const sample = readFileSync('tests/fixtures/released/7fc877c15/timer-submission.json', 'utf8')
+  const { link } = JSON.parse(sample) as { readonly link: string }
+  expect(await gradeAsJson(link)).toMatchObject({ who: 'Pam', solved: false, review: ['timer'] })
+  expect((await grade(link)).exit).toBe(1)
+})
 
 describe('the version of an exercise', () => {
   const first = getSubmissionLink('a3395b0f', 'rejected-vote-copied')
