@@ -95,7 +95,7 @@ const authoring = {
   'too-many-rows': (p: { n: number }) => `A class list has at most ${p.n} rows. Grade it in parts.`,
   archivedVersion: (p: { version: number }) =>
     `version ${p.version}, which has since changed or been removed`,
-  'status-review': 'needs review',
+  'status-review': 'to review',
   'status-solved': 'solved it',
   'status-partial': 'partly solved',
   'status-unsolved': 'not solved',

@@ -133,7 +133,7 @@ test('the grading screen gives each version its own table, and leaves a differin
   expect(page.getByRole('row', { name: /^Bo/ })).toHaveTextContent(
     /^Boneeds review: the replay does not reach the goal/,
   )
-  expect(page.getByRole('button', { name: '1 needs review' })).toBeVisible()
+  expect(page.getByRole('button', { name: '1 to review' })).toBeVisible()
   expect(page.queryByRole('button', { name: /not solved|not counted/ })).toBeNull()
 })
 
