@@ -178,3 +178,33 @@ test('a framework can assign `step` as a property although it is also a method, 
   })
   expect(seen).toEqual(['3', 'function', false])
 })
+
+/** Containers that are only as wide as their content, and one that stretches it. */
+const CONTAINERS = [
+  `<div style="display:flex;flex-direction:column;align-items:center"><p>Centered</p>${DEMO}</div>`,
+  '<div style="display:flex;flex-direction:column"><etcd-scope demo="commit" style="margin-inline:auto"></etcd-scope></div>',
+  `<div style="display:flex;justify-content:center">${DEMO}</div>`,
+  `<table><tr><td>Table cell</td><td>${DEMO}</td></tr></table>`,
+  `<figure style="display:table;margin:auto">${DEMO}</figure>`,
+  `<div style="display:grid;place-items:center">${DEMO}</div>`,
+  `<div style="display:flex;flex-direction:column">${DEMO}</div>`,
+  `<div style="float:left">${DEMO}</div>`,
+  `<div style="display:inline-block">${DEMO}</div>`,
+]
+
+test('a figure fills a container that fits its content, and does not overflow a phone', async ({
+  page,
+  site,
+}) => {
+  await openHostPage(page, site, CONTAINERS.join(''), { css: 'body{padding:0 16px}' })
+  for (const width of [1200, 390, 320]) {
+    await page.setViewportSize({ width, height: 844 })
+    const column = Math.min(688, width - 32)
+    for (const figure of await page.locator('etcd-scope').all()) {
+      const box = await figure.boundingBox()
+      expect(box?.width).toBeGreaterThan(0.8 * column)
+      expect(box?.width).toBeLessThanOrEqual(column)
+    }
+    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(width)
+  }
+})

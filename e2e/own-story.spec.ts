@@ -3,6 +3,7 @@ import type { Page, Route } from '@playwright/test'
 
 import type { EtcdScopeElement } from '../src/embed/api.d.ts'
 import { hashStory } from '../src/embed/own-stills.ts'
+import { compressTextForUrl } from '../src/model/recording/text-link.ts'
 import { expectLive, locateFrame, openHostPage, readFigureState } from './host-page.ts'
 import { expect, test } from './site.ts'
 
@@ -153,3 +154,22 @@ for (const [name, [response, sentence]] of Object.entries(BROKEN))
     await expect(readFigureState(broken!)).rejects.toThrow()
     expect(await readFigureState(good!)).toMatchObject({ step: 1 })
   })
+
+test('a story of version 4 shows its mistake in a figure with `src` or `href`, and an older one plays', async ({
+  page,
+  site,
+}) => {
+  const old = formatStory('Tea is hot.', 'etcdctl put tea “hot”')
+  const current = `---\nversion: 4\n---\n${old}`
+  await serveStory(page, { body: current })
+  await page.route(/old\.md$/, (route) => route.fulfill({ body: old }))
+  const inline = `<etcd-scope href="#story=${compressTextForUrl(current)}"></etcd-scope>`
+  await openHostPage(page, site, `<etcd-scope src="old.md"></etcd-scope>${FIGURE}${inline}`)
+  const [older, ...newer] = await page.locator('etcd-scope').all()
+  expect(await readFigureState(older!)).toMatchObject({ step: 1 })
+  await expect(locateFrame(older!).getByText(/a mistake at line 4: .*curly/)).toBeVisible()
+  for (const figure of newer) {
+    await expect(readFigureState(figure)).rejects.toThrow()
+    await expect(figure.getByRole('status')).toHaveText(/, line 7: .*curly/)
+  }
+})

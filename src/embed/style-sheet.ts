@@ -27,12 +27,15 @@ export const STARTS_AT_STILL = '[playground],[exercise]'
 
 /**
  * Any rule of the page overrides the element's box. The still is `!important`, because most themes restyle every image.
+ * All of its content is positioned absolutely, so an empty grid gives it a smallest and a preferred width. Without them, a
+ * container that fits its content, such as a table cell or a centering flexbox, would make it 0 px wide.
  * An SVG still gets the whole box, in which it keeps its proportions itself, so that it can choose its layout.
  * Only the script can tell the page's theme, so without it the still follows the system's, on a matching background.
  * A story's ending is hidden while the script is on its way, but not forever, because the script may be blocked.
  * A figure fits a phone in landscape, below a site's sticky header. With a mouse it keeps its height, so zooming enlarges it.
  */
 const LAYOUT = `:where(etcd-scope:not([hidden])){${STYLE_SHEET_MARKER}:1;display:block;position:relative;margin:1.5em 0;break-inside:avoid}
+:where(etcd-scope)::before{content:'';display:grid;grid-template-columns:minmax(min(240px,60vw),min(960px,100vw))}
 etcd-scope img{position:absolute!important;inset:0!important;width:100%!important;height:calc(100% - 44px)!important;max-width:none!important;max-height:none!important;margin:0!important;padding:0!important;border:0!important;box-shadow:none!important;object-fit:contain}
 etcd-scope img[src$=".svg"]{object-fit:fill}
 @media screen and (scripting:none){etcd-scope img{color-scheme:light dark;background:Canvas}}
