@@ -32,3 +32,35 @@ test('a row that could be a log is never taken for indexes, and a gap in a log i
   expect(read('1 1 2\nb: 1')).toContain('needs a name and a colon')
   expect(read('| a | 1 | | 2 |')).toContain('has "_"')
 })
+
+const SHEET = 'server,1,2,3,4\na,1,1,2,2\nb,1,1,,\nc,1,1,2,4\n'
+
+test.each([
+  SHEET,
+  SHEET.replaceAll(',', ';'),
+  SHEET.replaceAll(',', '\t'),
+  `\uFEFF${SHEET.replaceAll(/\w+/g, '"$&"').replaceAll('\n', '\r\n')}`,
+  `sep=;\nFigure 7: logs;;;;\n;;;;\n${SHEET.replaceAll(',', ';')};;;;\n`,
+  SHEET.replace('server', ''),
+  SHEET.replaceAll(/^\w+/gm, '$&,'),
+  `~~~csv\n${SHEET}Total,3,3,4,6\n~~~`.replaceAll('~', '`'),
+  SHEET.replace('server', '服务器'),
+  SHEET.replace('1,2,3,4', 'Index 1,Index 2,Index 3,Index 4'),
+  SHEET.replaceAll(/^(?=\w)/gm, ','),
+  SHEET.replaceAll(/\d/g, '$&.0'),
+  SHEET.replace(/.*\n/, ''),
+])('reads the spreadsheet %j', (text) => {
+  expect(read(text)).toBe('a: 1 1 2 2; b: 1 1; c: 1 1 2 4')
+})
+
+test.each([
+  ['node,3,4\n"a (down, term 8)",2,2\nb,,', 'a (down, term 8): 1 1 2 2; b: 1 1'],
+  ['a,,\nS2,1,2\nS3,1,', 'a:; S2: 1 2; S3: 1'],
+  ['alice:,1,2\nbob,1,', 'alice: 1 2; bob: 1'],
+  ['alice,1,2\nbob,1,', 'Row 1 (alice) could be a header or a server'],
+  ['server,1,2,4\na,1,1,1', 'Row 1 (server) could be a header or a server'],
+  ['server,1,2,3\na,1,,2', 'Row 1 (a) has "_"'],
+  ['index,S1,S2\n1,1,1\n2,1,1', 'Row 1 (index) has "S1"'],
+])('the spreadsheet %j gives %j', (text, expected) => {
+  expect(read(text)).toContain(expected)
+})

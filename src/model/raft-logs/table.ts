@@ -1,6 +1,7 @@
 import { err, ok, type Result } from '../../base/result.ts'
 import { isValidMemberName } from '../input/member-name.ts'
 import type { Name } from '../name.ts'
+import { parseSpreadsheet } from './spreadsheet.ts'
 
 /** The logs of some Raft servers, as Figure 7 of the paper draws them. It has 1 to `MAX_ROWS` rows with distinct names. */
 export type LogTable = readonly LogRow[]
@@ -25,7 +26,7 @@ export const MAX_NAME_LENGTH = 12
 export type LogTableError =
   | { readonly why: 'empty' }
   | ({ readonly row: number; readonly name: string | null } & (
-      | { readonly why: 'no-colon' | 'same-name' | 'too-many-rows' | 'too-many-entries' }
+      | { readonly why: 'no-colon' | 'header-or-server' | 'same-name' | 'too-many-rows' | 'too-many-entries' }
       | { readonly why: 'bad-name' | 'bad-option' | 'bad-term'; readonly text: string }
       | { readonly why: 'term-too-low' | 'commit-too-high'; readonly limit: number }
     ))
@@ -33,10 +34,13 @@ export type LogTableError =
 /**
  * Parses a table with rows such as `a: 1 1 2`, `b:` and `c (down, term 8, commit 1): 1 1`. Rows are separated by newlines
  * or semicolons, and terms by spaces or commas. `#` starts a comment. If a first row of indexes starts above 1, every log
- * gets the earlier entries in term 1, which changes no comparison between the logs.
+ * gets the earlier entries in term 1, which changes no comparison between the logs. Markdown tables and a spreadsheet's
+ * cells are read too.
  */
 export function parseLogTable(text: string): Result<LogTable, LogTableError> {
-  const { lines, omitted } = toPlainLogTable(text)
+  const { lines, omitted, mayHaveHeader } = toPlainLogTable(text)
+  if (mayHaveHeader === true)
+    return err({ why: 'header-or-server', row: 1, name: /^\w{1,20}/.exec(lines[0] ?? '')?.[0] ?? null })
   const rows: LogRow[] = []
   for (const [i, line] of lines.entries()) {
     const parsed = parseRow(line, i + 1, omitted)
@@ -104,6 +108,8 @@ export function formatLogTableError(error: LogTableError): string {
   switch (error.why) {
     case 'no-colon':
       return `${row} needs a name and a colon before its terms, such as "a: 1 1 2".`
+    case 'header-or-server':
+      return `${row} could be a header or a server: in a header, empty the first cell and number the others 1, 2, 3, or else put a colon after the server's name.`
     case 'bad-name':
       return `${row} starts with "${error.text}", but a name has 1 to ${MAX_NAME_LENGTH} letters or digits.`
     case 'same-name':
@@ -155,6 +161,8 @@ export interface PlainLogTable {
   readonly lines: readonly string[]
   /** The number of entries before the first column, which is 0 unless a row of indexes starts above 1. */
   readonly omitted: number
+  /** Whether the first line is a spreadsheet's row that could also be its header. */
+  readonly mayHaveHeader?: boolean
 }
 
 /** Matches bullets, list numbers and quote marks at the start of a line. */
@@ -166,10 +174,19 @@ const HEADER_RULE = /^\|?[\s:]*-+[\s:]*\|[-|:\s]*$/
 /** Matches a row of numbers that has no name, or a name that means "index". */
 const INDEX_ROW = /^(?:(?:log )?(?:index(?:es)?|indices|idx|slot)|#)?[\s,:]*(\d[\d\s,]*)$/i
 
-/** Removes comments, blank lines, Markdown list and table syntax, and a first row of consecutive indexes. */
+/** Converts notes or a spreadsheet's cells to one line per server. Only a text with a row that lacks its colon can be a spreadsheet. */
 export function toPlainLogTable(text: string): PlainLogTable {
+  const normalized = text.normalize('NFKC')
+  const notes = removeDecorations(normalized)
+  const sheet = notes.lines.every((line) => line.includes(':')) ? null : parseSpreadsheet(normalized)
+  if (sheet === null) return notes
+  const { rows, firstIndex } = sheet
+  return { lines: rows.map(joinCells), omitted: (firstIndex ?? 1) - 1, mayHaveHeader: firstIndex === null }
+}
+
+/** Removes comments, blank lines, Markdown list and table syntax, and a first row of consecutive indexes. */
+function removeDecorations(text: string): PlainLogTable {
   const lines = text
-    .normalize('NFKC')
     .replace(/#(?! *\|).*/g, '')
     .split(/[\n;]/)
     // A table's header holds the indexes, whatever its first cell says.
@@ -178,20 +195,26 @@ export function toPlainLogTable(text: string): PlainLogTable {
     )
     .map((line) => line.replace(LIST_MARKERS, ''))
     .filter((line) => !RULE.test(line))
-    .map((line) => joinCells(line.replace(/[*`]/g, '').replace(/[[\]]/g, ' ')).trim())
+    .map((line) => convertMarkdownRow(line.replace(/[*`]/g, '').replace(/[[\]]/g, ' ')).trim())
   const indexes = (INDEX_ROW.exec(lines[0] ?? '')?.[1]?.match(/\d+/g) ?? []).map(Number)
   const [first = 0] = indexes
   const hasIndexRow = lines.length > 1 && first >= 1 && indexes.every((index, i) => index === first + i)
   return hasIndexRow ? { lines: lines.slice(1), omitted: first - 1 } : { lines, omitted: 0 }
 }
 
-/** Converts `| a | 1 | 2 |` to `a: 1 2`. An empty cell before a term becomes `_`, which the parser rejects. */
-function joinCells(line: string): string {
+/** Converts `| a | 1 | 2 |` to `a: 1 2`. */
+function convertMarkdownRow(line: string): string {
   if (!line.includes('|')) return line
-  const [name = '', ...cells] = line
-    .replace(/^\|/, '')
-    .split('|')
-    .map((cell) => cell.trim())
+  return joinCells(
+    line
+      .replace(/^\|/, '')
+      .split('|')
+      .map((cell) => cell.trim()),
+  )
+}
+
+/** Joins a name and its terms to `a: 1 2`. An empty cell before a term becomes `_`, which the parser rejects. */
+function joinCells([name = '', ...cells]: readonly string[]): string {
   const terms = cells.slice(0, cells.findLastIndex((cell) => cell !== '') + 1)
   return [name.includes(':') ? name : `${name}:`, ...terms.map((cell) => cell || '_')].join(' ')
 }

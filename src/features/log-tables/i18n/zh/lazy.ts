@@ -23,6 +23,8 @@ const logTable: Catalog<'logTable'> = {
     switch (error.why) {
       case 'no-colon':
         return `${row}要以名字和冒号开头，例如“a: 1 1 2”。`
+      case 'header-or-server':
+        return `${row}可能是表头，也可能是服务器：如果是表头，请清空第一格，其余各格依次写 1、2、3；如果是服务器，请在名字后面加冒号。`
       case 'bad-name':
         return `${row}以“${error.text}”开头，但名字只能是 1 到 ${MAX_NAME_LENGTH} 个英文字母或数字。`
       case 'same-name':

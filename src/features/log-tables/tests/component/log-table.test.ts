@@ -59,3 +59,13 @@ test('a search can be canceled and restarted', async () => {
   await waitForVerdict(page)
   expect(page.getByRole('heading', { name: 'These logs can happen.' })).toBeVisible()
 })
+
+test('cells that are pasted from a spreadsheet open, and survive a reload', async () => {
+  const page = await openPage('#page=logs', STILL)
+  await clickButton(page, 'Type or paste')
+  await page.user.paste('server\t1\t2\t3\r\na\t1\t1\t2\r\nb\t1\t\t\r\n')
+  await page.reload()
+  expect(page.getByRole('alert')).toBeEmptyDOMElement()
+  expect(page.getAllByRole('button', { name: /, entry \d+, term / })).toHaveLength(4)
+  expect(page.getByRole('button', { name: 'a, entry 3, term 2, safe' })).toBeVisible()
+})
