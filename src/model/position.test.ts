@@ -16,7 +16,8 @@ test.each([
   ['2m', 120_000_000],
   ['1.0000010s', 1_000_001],
   ['1.0000001s', null],
-  ['1.5m', null],
+  ['1.5m', 90_000_000],
+  ['1h', 3_600_000_000],
   ['12', null],
 ])('the duration %s is %s µs', (text, micros) => {
   const parsed = parseDurationToMicros(text)

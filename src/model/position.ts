@@ -48,19 +48,18 @@ export function formatDuration(micros: SimMicros): string {
   return micros >= 1_000_000 && micros % 1000 === 0 ? `${micros / 1_000_000}s` : `${micros / 1000}ms`
 }
 
-/** Parses a duration such as `12.480s`, `80ms`, `15us` or `2m` into whole microseconds. The unit is required. */
+const MICROS_PER_UNIT = { us: 1n, µs: 1n, ms: 1000n, s: 1_000_000n, m: 60_000_000n, h: 3_600_000_000n }
+
+/** Parses a duration such as `12.480s`, `80ms`, `15us`, `2m` or `0.5h` into whole microseconds. The unit is required. */
 export function parseDurationToMicros(text: string): Result<SimMicros> {
-  const match = /^(\d+)(?:\.(\d+))?(us|µs|ms|s|m)$/.exec(text.trim())
-  if (match === null) return err(`"${text}" is not a time in us, ms, s or m: write it like 12.480s or 80ms`)
+  const match = /^(\d{1,99})(?:\.(\d{1,99}))?(us|µs|ms|s|m|h)$/.exec(text.trim())
+  if (match === null)
+    return err(`"${text}" is not a time in us, ms, s, m or h: write it like 12.480s or 80ms`)
   const [, whole = '0', fraction = '', unit = 's'] = match
-  const digits = unit === 'm' ? 0 : unit === 's' ? 6 : unit === 'ms' ? 3 : 0
-  if (fraction.length > digits && /[1-9]/.test(fraction.slice(digits))) {
-    return err(`"${text}" is finer than a microsecond`)
-  }
-  const scale = unit === 'm' ? 60_000_000 : 10 ** digits
-  const micros =
-    Number(whole) * scale + (digits > 0 ? Number(fraction.slice(0, digits).padEnd(digits, '0')) : 0)
-  if (unit === 'm' && fraction !== '') return err(`"${text}" is not a time: write whole minutes`)
+  const scaled = BigInt(whole + fraction) * MICROS_PER_UNIT[unit as keyof typeof MICROS_PER_UNIT]
+  const divisor = 10n ** BigInt(fraction.length)
+  if (scaled % divisor !== 0n) return err(`"${text}" is finer than a microsecond`)
+  const micros = Number(scaled / divisor)
   return Number.isSafeInteger(micros) ? ok(micros) : err(`"${text}" is too long a duration`)
 }
 

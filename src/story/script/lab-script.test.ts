@@ -206,7 +206,7 @@ test.each([
   ['crash n1 &', 'only in etcdctl lines'],
   ['wait', 'wait 2s'],
   ['wait 2', '"2" is not a time'],
-  ['wait 2h', '"2h" is not a time'],
+  ['wait 2d', '"2d" is not a time'],
   ['wait until dawn', 'leader, committed or healthy'],
   ['partition n1 n2', 'partition n1 n2 | n3 n4 n5'],
   ['cut n1 n2', 'cut n1 -> n2'],
