@@ -92,3 +92,12 @@ test('the player is built again after any edit, and only then', async (context) 
     expect([await read(), await read()]).toEqual([`build ${i + 1}`, `build ${i + 1}`])
   }
 })
+
+test('the command line is bundled in a temporary folder if the checkout’s cache cannot be written', async (context) => {
+  const root = scratchDir(context)
+  for (const folder of ['src', 'tools', 'node_modules']) mkdirSync(join(root, folder))
+  // Unlike a folder's mode, this also stops root.
+  writeFileSync(join(root, 'node_modules/.cache'), '')
+  writeFileSync(join(root, 'src/main.ts'), "export const word: string = 'built'")
+  expect(await import(await findBundle('src/main.ts', root))).toMatchObject({ word: 'built' })
+})

@@ -4,7 +4,14 @@ import { fileURLToPath } from 'node:url'
 import { deserialize, serialize } from 'node:v8'
 
 import type { Player } from '../../src/node/embed/embed-command.ts'
-import { getCacheFolder, hashFiles, listFiles, replaceSiblings, writeWholeFile } from './checkout-cache.mjs'
+import {
+  createWritableFolder,
+  getCacheFolder,
+  hashFiles,
+  listFiles,
+  replaceSiblings,
+  writeWholeFile,
+} from './checkout-cache.mjs'
 
 /** Returns a checkout's player. Builds it if a file at the top level or in a source folder has changed since the last call. */
 export async function loadPlayer(
@@ -16,11 +23,12 @@ export async function loadPlayer(
     ...topFiles.map(({ name }) => name),
     ...listFiles(root, ['guide', 'public', 'src', 'tools']),
   ]
-  const folder = join(getCacheFolder(root, 'player'), hashFiles(root, sources))
-  const file = join(folder, 'player.v8')
+  const cached = join(getCacheFolder(root, 'player'), hashFiles(root, sources))
+  const file = join(cached, 'player.v8')
   if (existsSync(file)) return deserialize(readFileSync(file)) as Player
   const player = await build()
+  const folder = createWritableFolder(root, cached)
   replaceSiblings(folder)
-  writeWholeFile(file, serialize(player))
+  writeWholeFile(join(folder, 'player.v8'), serialize(player))
   return player
 }

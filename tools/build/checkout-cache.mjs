@@ -1,6 +1,18 @@
 /** Folders for what is built from a checkout. Each is named by a hash of its sources, so none is ever stale. */
 import { createHash } from 'node:crypto'
-import { mkdirSync, readdirSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import {
+  accessSync,
+  constants,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  renameSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs'
+import { tmpdir } from 'node:os'
 import { basename, dirname, join } from 'node:path'
 
 import { listFilesRecursively } from '../release/list-files.mjs'
@@ -28,6 +40,24 @@ export function hashFiles(root, files) {
   const paths = [...files, 'package-lock.json', 'node_modules/.package-lock.json']
   const stamp = (path) => `${path} ${statSync(`${root}/${path}`, { throwIfNoEntry: false })?.ctimeMs}`
   return hash(paths.map(stamp).join('\n'))
+}
+
+/**
+ * Creates a folder of the cache, and returns it. In a read-only checkout, returns a private folder instead, which lasts
+ * until this process exits. Code in either can import the checkout's packages.
+ */
+export function createWritableFolder(root, folder) {
+  try {
+    mkdirSync(folder, { recursive: true })
+    accessSync(folder, constants.W_OK)
+    return folder
+  } catch {
+    const temporary = mkdtempSync(join(tmpdir(), 'etcdscope-'))
+    process.once('exit', () => rmSync(temporary, { recursive: true, force: true }))
+    symlinkSync(join(root, 'node_modules'), join(temporary, 'node_modules'), 'junction')
+    mkdirSync(join(temporary, 'cache/build'), { recursive: true })
+    return join(temporary, 'cache/build')
+  }
 }
 
 /** Creates a folder if it is missing, and deletes the others in its parent that no running command is likely to need. */

@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 
 import {
+  createWritableFolder,
   getCacheFolder,
   hash,
   hashFiles,
@@ -32,7 +33,8 @@ export const CLI_BUILD_OPTIONS = /** @type {const} */ ({
  * @param {string} root The checkout's absolute path.
  */
 export async function findBundle(source, root = fileURLToPath(new URL('../..', import.meta.url))) {
-  const folder = join(getCacheFolder(root, source), 'bundle', hashFiles(root, listCodeFiles(root)))
+  const cached = join(getCacheFolder(root, source), 'bundle', hashFiles(root, listCodeFiles(root)))
+  const folder = existsSync(join(cached, 'main.mjs')) ? cached : createWritableFolder(root, cached)
   const entry = join(folder, 'main.mjs')
   if (!existsSync(entry)) {
     const chunks = await buildChunks(source, root, folder)

@@ -50,6 +50,8 @@ async function bundle(): Promise<Files> {
   const { output } = (await build({
     root: ROOT,
     logLevel: 'warn',
+    // The default loader writes a temporary file into the checkout, which may be read-only.
+    configLoader: 'runner',
     // The hashes in the files' names would otherwise depend on where the command runs.
     build: { write: false, rolldownOptions: { cwd: ROOT } },
   })) as Rolldown.RolldownOutput

@@ -5,6 +5,8 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 
+import { createWritableFolder } from '../../../../../tools/build/checkout-cache.mjs'
+
 const VITE_CONFIG = 'vite.config.ts'
 /** The folder for builds. It is not `dist`, which another process may be serving. */
 const CACHE = 'node_modules/.cache/etcdscope/site'
@@ -25,9 +27,13 @@ export async function findSiteFolder(
   const root = fileURLToPath(new URL('../../../../..', import.meta.url))
   const changedAt = await findLatestChange(root)
   if ((await modifiedAt(join(root, 'dist/index.html'))) >= changedAt) return join(root, 'dist')
-  return buildCached(join(root, CACHE), changedAt, (outDir) => {
+  const cache = join(root, CACHE)
+  if (existsSync(join(cache, String(changedAt)))) return join(cache, String(changedAt))
+  return buildCached(createWritableFolder(root, cache), changedAt, (outDir) => {
     notify('Building the page, which takes a few seconds.')
-    const args = ['node_modules/vite/bin/vite.js', 'build', '--logLevel', 'error', '--outDir', outDir]
+    // The default loader of the configuration writes a temporary file into the checkout, which may be read-only.
+    const flags = ['--configLoader', 'runner', '--logLevel', 'error', '--outDir', outDir]
+    const args = ['node_modules/vite/bin/vite.js', 'build', ...flags]
     const env = { ...process.env, NODE_ENV: 'production' }
     return promisify(execFile)(process.execPath, args, { cwd: root, env, signal })
   })
