@@ -101,6 +101,8 @@ const ONE_OF_EACH: { readonly [W in UserError['why']]: Extract<UserError, { read
     value: 'log2',
     problem: { is: 'not-one-of', options: ['log', 'disk'] },
   },
+  'no-data-dir': { why: 'no-data-dir', members: [member] },
+  'lone-learner': { why: 'lone-learner', member },
   'skipped-story': { why: 'skipped-story', name: 'nowhere' },
   'unknown-url-key': { why: 'unknown-url-key', key: 'sede' },
   'cut-url': { why: 'cut-url' },

@@ -190,3 +190,16 @@ test('in an exercise without view tabs, the panel opens the WAL, and the button 
     expectCluster()
   }
 })
+
+test('Download data dir refuses a wiped member, and says that the cluster’s zip lacks it', async () => {
+  const page = await openPage(SMALL_WAL)
+  await page.call((api) => api.act('crash n2'))
+  await page.call((api) => api.act('wipe n2'))
+  await showDiskOf(page, 'n2')
+  await clickButton(page, 'n2 only')
+  expect(readStatuses(page)).toContain('no data directory for n2')
+  expect(page.downloads).toEqual([])
+  await clickButton(page, 'All members')
+  expect(getPanel(page)).toHaveTextContent('Left out, for lack of a data dir: n2.')
+  expect(getPanel(page)).not.toHaveTextContent('--name n2')
+})

@@ -67,6 +67,11 @@ export function configFromDataDirs(
   return validateClusterConfig(config) === null ? ok(config) : err('unreadable')
 }
 
+/** Returns whether a data directory's own log says that its member is a learner. */
+export function isLearnerDir(dir: ParsedMemberDir): boolean {
+  return findMemberOfDataDir(dir, findLatestMembership([dir]).members).isLearner
+}
+
 /**
  * Returns the membership at the highest commit index among the directories, and that index. If nothing is committed,
  * falls back to the whole WAL and then to the db.

@@ -167,6 +167,7 @@ export const diskPanel = {
   downloadOf: (p: { member: string }) => `${p.member} only`,
   downloadAll: 'All members',
   downloaded: (p: { name: string }) => `${p.name}. Unpack it, then run:`,
+  leftOut: (p: { members: string }) => `Left out, for lack of a data dir: ${p.members}.`,
   closeCommand: 'Close',
 }
 

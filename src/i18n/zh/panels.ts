@@ -148,6 +148,7 @@ export const diskPanel: Catalog<'diskPanel'> = {
   downloadOf: (p) => `仅 ${p.member}`,
   downloadAll: '全部成员',
   downloaded: (p) => `${p.name}。解压以后，在那里运行：`,
+  leftOut: (p) => `${p.members} 没有数据目录，所以不在其中。`,
   closeCommand: '关闭',
 }
 

@@ -132,6 +132,10 @@ export function formatUserError(r: UserError): string {
       return 'This link was cut short, so its run is missing. Copy the whole link, and open it again.'
     case 'bad-escape':
       return `The URL has an invalid percent-encoding in "${r.part}".`
+    case 'no-data-dir':
+      return `There is no data directory for ${r.members.join(', ')}: a member that was wiped or never started has no files.`
+    case 'lone-learner':
+      return `The files of ${r.member} are a learner's, and etcd cannot start a learner alone. Choose a voter, or all members.`
     case 'skipped-story':
       return `There is no story "${r.name}", so the playlist skips it.`
     case 'several':

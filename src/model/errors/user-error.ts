@@ -79,6 +79,8 @@ type PageError =
     }
   | { readonly why: 'bad-escape'; readonly part: string }
   /** A name in a custom playlist that is not a story. */
+  | { readonly why: 'no-data-dir'; readonly members: readonly Name[] }
+  | { readonly why: 'lone-learner'; readonly member: Name }
   | { readonly why: 'skipped-story'; readonly name: string }
   | { readonly why: 'unknown-url-key'; readonly key: string }
   | { readonly why: 'cut-url' }

@@ -130,4 +130,6 @@ export interface DataDirExportView {
   readonly name: string
   /** One start command per member, to run in the directory where the zip was extracted. */
   readonly commands: readonly string[]
+  /** The members that the zip lacks, because they have no files. */
+  readonly withoutFiles: readonly Name[]
 }

@@ -59,6 +59,12 @@ function findMemberIndex(members: readonly ParsedMemberDir[], name: string): Res
   return err(`there is no data dir of "${name}": the members are ${names.join(', ')}`)
 }
 
+/** Returns the paths of the files that `readDataFiles` has read. */
+export function listDataFiles(path: string): readonly string[] {
+  const found = listTree(path)
+  return found.ok ? found.value : []
+}
+
 const MAX_DEPTH = 6
 
 /**

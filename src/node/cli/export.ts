@@ -5,10 +5,11 @@ import { quote } from 'shlex'
 import { idToHex } from '../../base/id64.ts'
 import { ok, err, type Result } from '../../base/result.ts'
 import { formatAlarm } from '../../etcd/pb/rpcpb.ts'
-import { realEtcdBootCommand, dataDirFiles } from '../../sim/cluster/export-data-dir.ts'
+import { formatUserError } from '../../model/errors/user-error-text.ts'
+import { exportDataDirs, type DiskFileCopy } from '../../sim/cluster/export-data-dir.ts'
 import type { SimMember } from '../../sim/cluster/member.ts'
-import type { Simulation } from '../../sim/cluster/simulation.ts'
 import { type ParsedArgs, getFlag, usageError, type CommandIo } from './args.ts'
+import { checkOutputFolders, describeWriteError, isPathTaken } from './destinations.ts'
 import { executeCliRunPlan, parseCliRunPlan } from './run.ts'
 
 interface ExportedMember {
@@ -39,6 +40,9 @@ export function exportDataDirsCommand(args: ParsedArgs, io: CommandIo): number {
   ) {
     return usageError(io, 'export needs a recording, a link, --script FILE or --data-dir PATH')
   }
+  // The members are known only after the run, which may take a while.
+  const problem = existsSync(out) ? null : checkOutputFolders([out])
+  if (problem !== null) return usageError(io, problem)
   const plan = parseCliRunPlan(toRunArgs(args), io.progress)
   if (!plan.ok) return usageError(io, plan.error)
   for (const note of plan.value.notes) io.err(`etcdscope: ${note}\n`)
@@ -46,16 +50,24 @@ export function exportDataDirsCommand(args: ParsedArgs, io: CommandIo): number {
   if (!run.ok) return usageError(io, run.error)
   const { sim, failures } = run.value
   for (const failure of failures) io.err(`etcdscope: ${failure}\n`)
-  const chosen = selectMembers(sim, getFlag(args, 'member') ?? 'all')
-  if (!chosen.ok) return usageError(io, chosen.error)
+  const name = getFlag(args, 'member') ?? 'all'
+  const names = sim.members.map((one) => one.name)
+  if (name !== 'all' && !names.includes(name))
+    return usageError(io, `there is no member "${name}": the members are ${names.join(', ')}`)
+  const exported = exportDataDirs(sim, name === 'all' ? null : name)
+  if (!exported.ok) return usageError(io, formatUserError(exported.error))
+  const { dirs, withoutFiles } = exported.value
+  const obstacle = checkDataDirs(dirs.map(({ member }) => join(out, member.name)))
+  if (obstacle !== null) return usageError(io, obstacle)
+  if (withoutFiles.length > 0)
+    io.err(`etcdscope: ${formatUserError({ why: 'no-data-dir', members: withoutFiles })}\n`)
   const written: ExportedMember[] = []
-  for (const member of chosen.value) {
-    const one = writeMember(member, join(out, member.name))
+  for (const { member, files } of dirs) {
+    const one = writeMember(member, files, join(out, member.name))
     if (!one.ok) return usageError(io, one.error)
     written.push(one.value)
   }
-  const alone = chosen.value.length === 1 && sim.members.length > 1
-  const commands = chosen.value.map((member) => realEtcdBootCommand(sim, member, alone))
+  const commands = dirs.map(({ command }) => command)
   io.out(
     args.flags.has('json')
       ? `${JSON.stringify({ members: written })}\n`
@@ -72,24 +84,22 @@ function toRunArgs(args: ParsedArgs): ParsedArgs {
   return { positional: args.positional, flags }
 }
 
-function selectMembers(sim: Simulation, name: string): Result<readonly SimMember[]> {
-  if (name === 'all') return ok(sim.members)
-  const member = sim.members.find((one) => one.name === name)
-  const names = sim.members.map((one) => one.name).join(', ')
-  return member === undefined ? err(`there is no member "${name}": the members are ${names}`) : ok([member])
+/** Returns why a new data dir cannot be written in one of these folders, or null. */
+function checkDataDirs(dirs: readonly string[]): string | null {
+  const problem = checkOutputFolders(dirs)
+  if (problem !== null) return problem
+  const taken = dirs.find((dir) => isPathTaken(join(dir, 'member')))
+  return taken === undefined ? null : `nothing was written, because ${taken} already contains a data dir`
 }
 
-function writeMember(member: SimMember, dir: string): Result<ExportedMember> {
-  if (existsSync(join(dir, 'member'))) return err(`${dir} already contains a data dir`)
-  const files = dataDirFiles(member)
+function writeMember(member: SimMember, files: readonly DiskFileCopy[], dir: string): Result<ExportedMember> {
   try {
     for (const { path, bytes } of files) {
       makeDir(dirname(join(dir, path)))
-      writeFileSync(join(dir, path), bytes, { mode: 0o600 })
+      writeFileSync(join(dir, path), bytes, { mode: 0o600, flag: 'wx' })
     }
   } catch (error) {
-    const code = error instanceof Error && 'code' in error ? String(error.code) : 'it failed'
-    return err(`${dir} cannot be written (${code})`)
+    return err(describeWriteError(dir, error))
   }
   const { server } = member
   return ok({

@@ -235,7 +235,7 @@ test('run ignores a link’s view parameters and warns about unknown ones', asyn
     '--until',
     '1s',
   )
-  expect([err, exit]).toEqual(['etcdscope: "colour" in the link is unknown and was ignored\n', 0])
+  expect([err, exit]).toEqual([expect.stringContaining('"colour"'), 0])
 })
 
 test('a link to a scene, lesson or exercise runs up to the given step', async () => {

@@ -30,9 +30,11 @@ import {
   usageError,
   type CommandIo,
 } from './args.ts'
-import { loadConfigFromDataDirs } from './data-dir-run.ts'
+import { listDataFiles, loadConfigFromDataDirs } from './data-dir-run.ts'
 import { readTextFile } from '../read-text-file.ts'
-import { loadRecordingArg, type LoadedRecordingArg } from './recording-source.ts'
+import { checkOutputFile, describeWriteError } from './destinations.ts'
+import type { LinkedRun } from './link-run.ts'
+import { loadRecordingArg } from './recording-source.ts'
 import { RunGuard, RunLimitError, TOO_LONG_ERROR } from './run-guard.ts'
 import { findFatalExits, formatRunReport, buildRunReport, type RunReport } from './run-report.ts'
 import { InvariantMonitor } from '../../sim/cluster/checkers/invariant-monitor.ts'
@@ -55,11 +57,13 @@ interface RunPlan {
 export function runSimulationCommand(args: ParsedArgs, io: CommandIo): number {
   const plan = parseCliRunPlan(args, io.progress)
   if (!plan.ok) return usageError(io, plan.error)
+  const save = getFlag(args, 'save')
+  const obstacle = save === null ? null : checkOutputFile(save, listInputFiles(args))
+  if (obstacle !== null) return usageError(io, obstacle)
   for (const note of plan.value.notes) io.err(`etcdscope: ${note}\n`)
   const run = executeCliRunPlan(plan.value, io.progress)
   if (!run.ok) return usageError(io, run.error)
   const { report, recording, failures } = run.value
-  const save = getFlag(args, 'save')
   if (save !== null) {
     const saved = saveRecording(save, recording)
     if (!saved.ok) return usageError(io, saved.error)
@@ -67,6 +71,15 @@ export function runSimulationCommand(args: ParsedArgs, io: CommandIo): number {
   for (const failure of failures) io.err(`etcdscope: ${failure}\n`)
   io.out(args.flags.has('json') ? `${JSON.stringify(report)}\n` : formatRunReport(report))
   return report.violations.length + failures.length > 0 ? 1 : 0
+}
+
+/** Returns the paths of the files that a run's arguments name. Its link, if it has one, is among them. */
+function listInputFiles({ positional, flags }: ParsedArgs): readonly string[] {
+  return [
+    ...positional,
+    ...(flags.get('script') ?? []),
+    ...(flags.get('data-dir') ?? []).flatMap(listDataFiles),
+  ]
 }
 
 export interface CliRunResult {
@@ -144,7 +157,7 @@ function sumWaits(script: readonly LabScriptLine[]): number {
 
 function resolveEndPos(
   args: ParsedArgs,
-  { recording, at }: LoadedRecordingArg,
+  { recording, at }: LinkedRun,
   given: boolean,
   scripted: boolean,
 ): Result<Pos | null> {
@@ -158,7 +171,7 @@ function resolveEndPos(
   return ok(posAtEndOfInstant(Math.min((last?.pos.at ?? 0) + AFTER_LAST_INPUT, RECORDING_LIMITS.micros)))
 }
 
-function sourceFromArgument(args: ParsedArgs, given: string): Result<LoadedRecordingArg> {
+function sourceFromArgument(args: ParsedArgs, given: string): Result<LinkedRun> {
   const conflictingFlag = ['seed', 'release', 'members', 'set', 'data-dir', 'force-new-cluster'].find(
     (name) => args.flags.has(name),
   )
@@ -172,7 +185,7 @@ function sourceFromFlags(
   args: ParsedArgs,
   script: string,
   progress: CommandIo['progress'],
-): Result<LoadedRecordingArg> {
+): Result<LinkedRun> {
   const seed = parseIntegerFlag(args, 'seed', 0, Number.MAX_SAFE_INTEGER)
   if (!seed.ok) return seed
   const cluster = configFromFlags(args, progress)
@@ -242,7 +255,6 @@ function saveRecording(path: string, recording: Recording): Result<null> {
     }
     return ok(null)
   } catch (error) {
-    const code = error instanceof Error && 'code' in error ? String(error.code) : 'it failed'
-    return err(`${path} cannot be written (${code})`)
+    return err(describeWriteError(path, error))
   }
 }

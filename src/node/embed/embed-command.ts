@@ -115,7 +115,8 @@ async function embed(
     report.push(`Removed ${name}`)
   }
   const script = defined(files.get(ELEMENT_SCRIPT), 'the player has a script')
-  replaceOwnFiles(folder, files.set(ELEMENT_SCRIPT, supplyOwnStills(script, stills)))
+  const inputs = named.flatMap(({ own }) => own?.file ?? [])
+  replaceOwnFiles(folder, files.set(ELEMENT_SCRIPT, supplyOwnStills(script, stills)), inputs)
 
   const bytes = [...files.values()].reduce((sum, content) => sum + Buffer.byteLength(content), 0)
   report.push(`${dir} is up to date, with ${files.size + 1} files (${(bytes / 1e6).toFixed(1)} MB).`)

@@ -12,6 +12,7 @@ import {
 } from 'node:fs'
 import { dirname, join } from 'node:path'
 
+import { checkOutputFile, checkOutputFolders } from '../cli/destinations.ts'
 import { UsageError } from './usage-error.ts'
 
 export const MANIFEST_PATH = 'etcdscope-files.json'
@@ -26,19 +27,28 @@ const OWN_PATH =
 /**
  * Replaces the files of an earlier run with `files`, and removes the rest of them. An unchanged file is
  * not written, because a site's live reload may watch it. Throws `UsageError`, before it changes anything, if another file
- * or a symbolic link is in the way.
+ * or a symbolic link is in the way, a file cannot be written, or it is one of `inputs`.
  */
-export function replaceOwnFiles(folder: string, files: Files): void {
+export function replaceOwnFiles(folder: string, files: Files, inputs: readonly string[] = []): void {
   const owned = readManifest(folder)
   for (const path of files.keys()) {
     const obstacle = findObstacle(folder, path, owned.includes(path))
     if (obstacle !== null) throw refusal(join(folder, obstacle))
   }
   const stale = owned.filter((path) => !files.has(path) && findObstacle(folder, path, true) === null)
+  const changed = [...files].filter(([path, content]) => !hasContent(join(folder, path), content))
+  const written = changed.map(([path]) => join(folder, path))
+  const [problem] = [
+    ...[...written, ...stale.map((path) => join(folder, path))].map((file) =>
+      checkOutputFolders([dirname(file)]),
+    ),
+    ...written.filter((file) => existsSync(file)).map((file) => checkOutputFile(file, inputs)),
+  ].filter((one) => one !== null)
+  if (problem !== undefined) throw new UsageError(problem)
 
   // If this run is interrupted, the next one must know the files of both.
   writeManifest(folder, [...stale, ...files.keys()])
-  for (const [path, content] of files) writeIfChanged(join(folder, path), content)
+  for (const [path, content] of changed) writeIfChanged(join(folder, path), content)
   for (const path of stale) removeFile(folder, path)
   writeManifest(folder, [...files.keys()])
 }
@@ -79,8 +89,12 @@ function writeManifest(folder: string, paths: readonly string[]): void {
   writeIfChanged(join(folder, MANIFEST_PATH), `${JSON.stringify(manifest, null, 2)}\n`)
 }
 
+function hasContent(file: string, content: string | Uint8Array): boolean {
+  return existsSync(file) && readFileSync(file).equals(Buffer.from(content))
+}
+
 function writeIfChanged(file: string, content: string | Uint8Array): void {
-  if (existsSync(file) && readFileSync(file).equals(Buffer.from(content))) return
+  if (hasContent(file, content)) return
   mkdirSync(dirname(file), { recursive: true })
   writeFileSync(file, content)
 }

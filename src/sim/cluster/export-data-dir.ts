@@ -1,5 +1,11 @@
 import { join } from 'shlex'
 
+import { byteSourceFromArray } from '../../base/byte-source.ts'
+import { err, ok, type Result } from '../../base/result.ts'
+import { isLearnerDir } from '../../etcd/datadir/import-cluster.ts'
+import { openDataDirs } from '../../etcd/datadir/open-data-dirs.ts'
+import type { UserError } from '../../model/errors/user-error.ts'
+import type { Name } from '../../model/name.ts'
 import type { ConfiguredMember } from '../../model/recording/config.ts'
 import type { SimMember } from './member.ts'
 import type { Simulation } from './simulation.ts'
@@ -8,6 +14,46 @@ export interface DiskFileCopy {
   /** Path relative to the data dir, such as `member/wal/…`. */
   readonly path: string
   readonly bytes: Uint8Array
+}
+
+export interface DataDirExport {
+  /** The members that have files, each with the command that starts a real etcd on them. */
+  readonly dirs: readonly {
+    readonly member: SimMember
+    readonly files: readonly DiskFileCopy[]
+    readonly command: string
+  }[]
+  /** The chosen members that are left out, because they were wiped or have never started. */
+  readonly withoutFiles: readonly Name[]
+}
+
+/**
+ * Returns the data dirs of the member with this name, or of all members for null. Fails if there are no files, or if they
+ * are only a learner's, which etcd cannot start alone.
+ */
+export function exportDataDirs(sim: Simulation, name: Name | null): Result<DataDirExport, UserError> {
+  const chosen = sim.members.filter((member) => name === null || member.name === name)
+  if (name !== null && chosen.length === 0) return err({ why: 'no-member', member: name })
+  const alone = name !== null && sim.members.length > 1
+  const dirs = chosen
+    .map((member) => ({
+      member,
+      files: dataDirFiles(member),
+      command: realEtcdBootCommand(sim, member, alone),
+    }))
+    .filter(({ files }) => files.length > 0)
+  const withoutFiles = chosen.flatMap((one) => (dirs.some(({ member }) => member === one) ? [] : one.name))
+  const [first] = dirs
+  if (first === undefined) return err({ why: 'no-data-dir', members: withoutFiles })
+  if (alone && (first.member.membershipStatus === 'learner' || areLearnerFiles(first.files)))
+    return err({ why: 'lone-learner', member: name })
+  return ok({ dirs, withoutFiles })
+}
+
+/** A learner that was promoted while it was down is still one in its own files. */
+function areLearnerFiles(files: readonly DiskFileCopy[]): boolean {
+  const opened = openDataDirs(files.map(({ path, bytes }) => ({ path, source: byteSourceFromArray(bytes) })))
+  return opened.ok && opened.value.members.some(isLearnerDir)
 }
 
 /**

@@ -14,8 +14,7 @@ import { buildLeasesAndWatchers } from './leases-and-watchers.ts'
 import { buildMessageDetails } from './message.ts'
 import { buildWhyCardResponse } from './why.ts'
 import { withRun, type QueryHandler, type RunWithPosition } from '../query-handler.ts'
-import { realEtcdBootCommand, dataDirFiles } from '../../sim/cluster/export-data-dir.ts'
-import type { DataDirExportView } from '../../model/panels/disk.ts'
+import { exportDataDirs } from '../../sim/cluster/export-data-dir.ts'
 import { formatSimTime } from '../../model/position.ts'
 
 /** Builds a panel's view of the displayed run. */
@@ -58,12 +57,7 @@ export function handlePanelQuery(
         ? err({ why: 'no-run' })
         : ok({ about: 'why', ...buildWhyCardResponse(run, sim, query) })
     case 'data-dir':
-      if (query.member === null)
-        return ok({ about: 'data-dir', dataDir: buildDataDirDownload(sim, sim.members) })
-      return withMember(sim, query.member, (member) => ({
-        about: 'data-dir',
-        dataDir: buildDataDirDownload(sim, [member]),
-      }))
+      return buildDataDirDownload(sim, query.member)
   }
 }
 
@@ -86,16 +80,19 @@ const ZIP_MTIME = '1980-01-01T00:00:00'
 const OWNER_ONLY = { os: 3, attrs: 0o100600 * 2 ** 16 }
 
 /** Zips the members' data dirs, one directory each, with the same files that `etcdscope export` writes. */
-function buildDataDirDownload(sim: Simulation, members: readonly SimMember[]): DataDirExportView {
-  const alone = members.length === 1 && sim.members.length > 1
-  const [only] = members
-  const stem = alone && only !== undefined ? only.name : 'cluster'
-  const entries = members.flatMap((member) =>
-    dataDirFiles(member).map(({ path, bytes }) => [`${member.name}/${path}`, bytes] as const),
+function buildDataDirDownload(sim: Simulation, name: Name | null): Result<PanelResponse, UserError> {
+  const exported = exportDataDirs(sim, name)
+  if (!exported.ok) return exported
+  const { dirs, withoutFiles } = exported.value
+  const stem = name !== null && sim.members.length > 1 ? name : 'cluster'
+  const entries = dirs.flatMap(({ member, files }) =>
+    files.map(({ path, bytes }) => [`${member.name}/${path}`, bytes] as const),
   )
-  return {
+  const dataDir = {
     zip: zipSync(Object.fromEntries(entries), { level: 6, mtime: ZIP_MTIME, ...OWNER_ONLY }),
     name: `etcd-${stem}-${formatSimTime(sim.pos.at)}.zip`,
-    commands: members.map((member) => realEtcdBootCommand(sim, member, alone)),
+    commands: dirs.map(({ command }) => command),
+    withoutFiles,
   }
+  return ok({ about: 'data-dir', dataDir })
 }

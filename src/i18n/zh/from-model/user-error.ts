@@ -180,6 +180,10 @@ export function formatUserErrorZh(r: UserError): string {
       return '这个链接不完整，缺少运行记录。请复制完整的链接再打开。'
     case 'bad-escape':
       return `地址里“${r.part}”的百分号写错了。`
+    case 'no-data-dir':
+      return `${r.members.join('、')} 没有数据目录：磁盘被清空或从未启动过的成员没有任何文件。`
+    case 'lone-learner':
+      return `${r.member} 的文件属于学习者，而 etcd 不能单独启动学习者。请选择有投票权的成员，或者全部成员。`
     case 'skipped-story':
       return `没有“${r.name}”这个故事，播放列表会跳过它。`
     case 'several':

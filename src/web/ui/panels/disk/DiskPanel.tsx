@@ -188,13 +188,14 @@ function DataDirDownload({ member }: { readonly member: string }) {
   const t = useShortNames(useT('diskPanel'))
   const live = useLiveMode()
   const session = useSession()
-  const [done, setDone] = useState<Pick<DataDirExportView, 'name' | 'commands'> | null>(null)
+  const [done, setDone] = useState<Omit<DataDirExportView, 'zip'> | null>(null)
   const load = async (of: string | null): Promise<void> => {
     const response = await session.queryPanel({ about: 'data-dir', member: of })
+    setDone(null)
     if (!response.ok) return session.showError(response.error)
-    const { zip, name, commands } = response.value.view.dataDir
-    downloadZip(zip, name)
-    setDone({ name, commands })
+    const { zip, ...details } = response.value.view.dataDir
+    downloadZip(zip, details.name)
+    setDone(details)
   }
   return (
     <>
@@ -211,6 +212,7 @@ function DataDirDownload({ member }: { readonly member: string }) {
         <div className={styles.commands} role="status" aria-live={live}>
           <p>{t('downloaded', { name: done.name })}</p>
           <pre translate="no">{done.commands.join('\n')}</pre>
+          {done.withoutFiles.length > 0 && <p>{t('leftOut', { members: done.withoutFiles.join(', ') })}</p>}
           <button type="button" className={controls.button} onClick={() => setDone(null)}>
             {t('closeCommand')}
           </button>
