@@ -45,6 +45,8 @@ export function hashFiles(root, files) {
 /**
  * Creates a folder of the cache, and returns it. In a read-only checkout, returns a private folder instead, which lasts
  * until this process exits. Code in either can import the checkout's packages.
+ * @param {string} root
+ * @param {string} folder
  */
 export function createWritableFolder(root, folder) {
   try {

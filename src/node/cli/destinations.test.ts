@@ -96,5 +96,5 @@ test('export refuses a wiped member and a lone learner, and leaves the wiped one
 test('--until takes hours', async () => {
   const { out } = await etcdscope('run', '--members', '1', '--until', '0.001h', '--json')
   expect(JSON.parse(out)).toMatchObject({ at: '3.600s' })
-  expect((await etcdscope('run', '--until', '2h')).err).not.toContain('is not a time')
+  expect(await etcdscope('run', '--until', '25h')).toEqual(refusal('at most 24 hours'))
 })
