@@ -162,9 +162,9 @@ test('a story of version 4 shows its mistake in a figure with `src` or `href`, a
   const old = formatStory('Tea is hot.', 'etcdctl put tea “hot”')
   const current = `---\nversion: 4\n---\n${old}`
   await serveStory(page, { body: current })
-  await page.route(/old\.md$/, (route) => route.fulfill({ body: old }))
+  await page.route(/old\.txt$/, (route) => route.fulfill({ body: old }))
   const inline = `<etcd-scope href="#story=${compressTextForUrl(current)}"></etcd-scope>`
-  await openHostPage(page, site, `<etcd-scope src="old.md"></etcd-scope>${FIGURE}${inline}`)
+  await openHostPage(page, site, `<etcd-scope src="old.txt"></etcd-scope>${FIGURE}${inline}`)
   const [older, ...newer] = await page.locator('etcd-scope').all()
   expect(await readFigureState(older!)).toMatchObject({ step: 1 })
   await expect(locateFrame(older!).getByText(/a mistake at line 4: .*curly/)).toBeVisible()
