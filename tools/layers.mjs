@@ -16,7 +16,7 @@ const MAY_IMPORT = {
   i18n: 'base model story',
   renderer: 'base model story playback i18n d3 svg-path-bbox',
   embed: 'base migrations model i18n',
-  web: 'base migrations model story playback i18n renderer embed react react-dom zustand xstate @xstate/react d3 lucide-react radix-ui valibot minisearch porter2 @orama/stopwords uqr svg-path-bbox @fontsource-variable',
+  web: 'base migrations model story playback i18n renderer embed react react-dom react-error-boundary zustand xstate @xstate/react d3 lucide-react radix-ui valibot minisearch porter2 @orama/stopwords uqr svg-path-bbox @fontsource-variable',
   node: '.*',
 }
 

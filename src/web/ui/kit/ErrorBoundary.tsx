@@ -1,4 +1,5 @@
-import { Component, type ReactNode } from 'react'
+import type { ReactNode } from 'react'
+import { ErrorBoundary as Boundary, getErrorMessage, type FallbackProps } from 'react-error-boundary'
 
 import controls from './controls.module.css'
 import styles from './ErrorBoundary.module.css'
@@ -11,44 +12,25 @@ interface Props {
 }
 
 /** Replaces children that fail to render with a message and a retry button. The run is in the session, so it survives. */
-export class ErrorBoundary extends Component<Props> {
-  override state: { readonly message: string | null } = { message: null }
-
-  static getDerivedStateFromError(error: unknown) {
-    return { message: error instanceof Error ? error.message : String(error) }
-  }
-
-  /** Reports the error as uncaught, so that it still fails any test. */
-  override componentDidCatch(error: unknown): void {
-    reportError(error)
-  }
-
-  override render(): ReactNode {
-    const { message } = this.state
-    if (message === null) return this.props.children
-    return (
-      <Failure message={message} onRetry={() => this.setState({ message: null })}>
-        {this.props.fallback}
-      </Failure>
-    )
-  }
+export function ErrorBoundary({ children, fallback }: Props) {
+  return (
+    <Boundary
+      fallbackRender={(props) => <Failure {...props}>{fallback}</Failure>}
+      // Reports the error as uncaught, so that it still fails any test.
+      onError={(error) => reportError(error)}
+    >
+      {children}
+    </Boundary>
+  )
 }
 
-function Failure({
-  message,
-  onRetry,
-  children,
-}: {
-  readonly message: string
-  readonly onRetry: () => void
-  readonly children: ReactNode
-}) {
+function Failure({ error, resetErrorBoundary, children }: FallbackProps & { readonly children: ReactNode }) {
   const t = useT('shell')
   return (
     <div className={styles.failure} role="alert">
       {t('renderFailed')}
-      <code translate="no">{message}</code>
-      <button type="button" className={controls.button} onClick={onRetry}>
+      <code translate="no">{getErrorMessage(error)}</code>
+      <button type="button" className={controls.button} onClick={resetErrorBoundary}>
         {t('retry')}
       </button>
       {children}
