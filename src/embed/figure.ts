@@ -225,7 +225,7 @@ export class Figure implements ScheduledFigure {
       const file = this.#src ?? this.#texts.thisStory
       if (this.#isStoryBroken)
         return this.#fail(error, this.#texts.fileBroken({ file, problem: error.message }))
-      const sentence = this.#src === null ? this.#describeMissingStory() : this.#texts.failed
+      const sentence = this.#src === null ? this.#texts.storyMissing : this.#texts.failed
       return this.#fail(error, sentence, this.#buildUrl(false))
     }
     this.phase = 'live'
@@ -243,12 +243,6 @@ export class Figure implements ScheduledFigure {
     const frameTitle = await frame.call('frameTitle').catch(ignore)
     if (this.element.title === '' && typeof frameTitle === 'string')
       frame.iframe.title = `etcd: ${frameTitle}`
-  }
-
-  #describeMissingStory(): string {
-    const name = figureName((attribute) => this.element.getAttribute(attribute))
-    const isStory = name !== null && !this.element.hasAttribute('playground')
-    return this.#texts.storyMissing + (isStory ? this.#texts.useSrc({ file: `${name}.md` }) : '')
   }
 
   #play(): void {

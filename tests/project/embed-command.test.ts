@@ -223,10 +223,10 @@ describe('an update of a site from an earlier release', () => {
   const listOutdated = (folder: string) =>
     listFilesRecursively(join(site, folder)).filter((path) => read(`${folder}/${path}`) === 'outdated')
 
-  test('a3395b0f: built-in stories play, even deleted ones, and an own story keeps its still and says what to do', async (context) => {
+  test('a3395b0f: built-in stories play, even deleted ones, and an own story keeps its still', async (context) => {
     const folder = restoreSite('a3395b0f')
     const [stills, own] = [listStills(folder), read(`${folder}/stills/en/my-story.svg`)]
-    expect(embed(folder)).toContain('src="my-story.md"')
+    expect(embed(folder)).toContain('Kept your still stills/en/my-story.svg')
     expect(listStills(folder)).toEqual(expect.arrayContaining(stills))
     expect(listOutdated(folder)).toEqual([])
     expect(read(`${folder}/stills/en/my-story.svg`)).toBe(own)
@@ -241,7 +241,9 @@ describe('an update of a site from an earlier release', () => {
     const { page, url } = await serveToBrowser(join(site, 'a3395b0f'), context)
     await page.goto(url)
     const figure = page.locator('etcd-scope').first()
-    await expectPage(figure.getByRole('status')).toContainText('src="my-story.md"', { timeout: 300_000 })
+    await expectPage(figure.getByRole('status')).toContainText('its story was not found', {
+      timeout: 300_000,
+    })
     await expectPage(figure.locator('> img')).not.toHaveJSProperty('naturalWidth', 0)
     await page.evaluate(`document.querySelectorAll('etcd-scope')[1].ready()`)
   })

@@ -23,8 +23,6 @@ export const element = {
   failed: 'This figure could not be loaded, because a file is missing or blocked.',
   oldBrowser: ({ browsers }: BrowserFacts) => `To play this figure, use ${browsers.join(', ')} or later.`,
   storyMissing: 'This figure could not be loaded, because its story was not found.',
-  useSrc: ({ file }: StoryFileFacts) =>
-    ` If the story is your own, serve its file with your site, and name it with src="${file}".`,
   fileMissing: ({ file }: StoryFileFacts) => `The story ${file} was not found.`,
   fileUnreachable: ({ file }: StoryFileFacts) => `The story ${file} could not be fetched.`,
   fileIsHtml: ({ file }: StoryFileFacts) =>

@@ -20,7 +20,6 @@ export const element: Catalog<'element'> = {
   failed: '图示无法加载：有文件缺失或被拦截。',
   oldBrowser: ({ browsers }) => `播放此图示需要 ${browsers.join('、')} 或更高版本。`,
   storyMissing: '图示无法加载：找不到对应的故事。',
-  useSrc: ({ file }) => `如果这是你自己写的故事，请把文件放到站点上，并改用 src="${file}"。`,
   fileMissing: ({ file }) => `找不到故事 ${file}。`,
   fileUnreachable: ({ file }) => `无法获取故事 ${file}。`,
   fileIsHtml: ({ file }) => `${file} 是网页，不是故事：请检查路径，并确认站点原样复制了这个文件。`,

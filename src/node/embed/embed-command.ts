@@ -137,11 +137,8 @@ function findRemoval(name: string, folder: string, present: readonly FolderStory
 }
 
 /** Reports on a story that is kept as it is, because it was not named and is not built in. */
-function describeAuthorsStory({ name, files }: FolderStory): string {
-  const kept = `Kept your still ${[...files.keys()].filter((path) => path.endsWith('.svg')).join(', ')}`
-  return name === null
-    ? kept
-    : `${kept}\n  ${name} is not a built-in story. To play it, serve ${name}.md with your site, and give its figure src="${name}.md".`
+function describeAuthorsStory({ files }: FolderStory): string {
+  return `Kept your still ${[...files.keys()].filter((path) => path.endsWith('.svg')).join(', ')}`
 }
 
 /** Renders a story's files. Each still ends with `stamp`, which identifies the story's text and the player that drew it. */
