@@ -9,6 +9,7 @@ import {
   readFileSync,
   rmSync,
   statSync,
+  utimesSync,
   writeFileSync,
 } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -166,32 +167,27 @@ test.each([
   expect(readdirSync(site)).not.toContain('out')
 })
 
-test('a still is drawn again only if its story or the player has changed, and keeps its path', () => {
+test('a still follows its story and keeps its path, and an unchanged file is not written', () => {
   const stories = ['a/My outage.md', 'b/My outage.md', 'b/故障.txt']
   const texts = stories.map((_, i) => OWN_STORY.replace('gone', `gone (${i})`))
   for (const [i, path] of stories.entries()) write(path, texts[i] ?? '')
-  const run = () => {
-    const lines = [...embed('edits', ...stories, 'two-leaders').matchAll(/^(Drew|Kept) [^:\n]*(?:: (.*))?/gm)]
-    return { verbs: lines.map(([, verb]) => verb).join(), paths: lines.flatMap(([, , path]) => path ?? []) }
-  }
-  const { verbs, paths } = run()
-  expect([verbs, new Set(paths).size]).toEqual(['Drew,Drew,Drew,Drew', 3])
+  const run = () =>
+    [...embed('edits', ...stories, 'two-leaders').matchAll(/^Drew [^:\n]*: (.*)/gm)].map(([, path]) => path)
+  const paths = run()
+  expect(new Set(paths).size).toBe(3)
+  const unchanged = join(site, 'edits', paths[0] ?? '')
+  utimesSync(unchanged, 0, 0)
 
   texts[1] = OWN_STORY.replace('gone', 'down')
   write('b/My outage.md', texts[1])
   rmSync(join(site, 'edits', paths[2] ?? ''))
-  expect(run()).toEqual({ verbs: 'Kept,Drew,Drew,Kept', paths })
+  expect(run()).toEqual(paths)
+  expect(statSync(unchanged).mtimeMs).toBe(0)
+  expect(read(`edits/${paths[2]}`)).toContain('gone (2)')
   expect(read(`edits/${paths[1]}`)).toContain('Our leader is down')
   const table = new Map(texts.map((text, i) => [hashStory(text), paths[i]]))
   expect(new Map(readOwnStills(join(site, 'edits')))).toEqual(table)
   expect(read('edits/etcd-scope.js')).not.toMatch(/[\u0080-\uffff]/)
-
-  const css = 'node_modules/etcdscope/player/etcd-scope.css'
-  const original = read(css)
-  write(css, `${original}\n`)
-  const updated = run()
-  write(css, original)
-  expect(updated).toEqual({ verbs: 'Drew,Drew,Drew,Drew', paths })
 
   const before = readManifest(join(site, 'edits'))
   embed('edits')

@@ -1,9 +1,7 @@
 /** `etcdscope embed`: writes the files that a documentation site needs for its figures. See `docs/embed.md`. */
-import { createHash } from 'node:crypto'
 import { resolve } from 'node:path'
 
 import { defined } from '../../base/assert.ts'
-import { ETCDSCOPE_VERSION } from '../../model/recording/recording.ts'
 import { usageError, type CommandIo } from '../cli/args.ts'
 import { expandWildcards } from '../cli/expand-wildcards.ts'
 import type { CliCommandSpec } from '../cli/program.ts'
@@ -17,8 +15,7 @@ import {
   type FolderStory,
 } from './folder-stories.ts'
 import { formatInstructions } from './instructions.ts'
-import { readManifest, readOwnFile, replaceOwnFiles, type Files } from './owned-folder.ts'
-import type { NamedStory } from './stories.ts'
+import { readManifest, replaceOwnFiles, type Files } from './owned-folder.ts'
 import { UsageError } from './usage-error.ts'
 
 /** The part of the folder that is the same for every site. A checkout builds it, and the release's package contains it. */
@@ -95,17 +92,14 @@ async function embed(
   const files = new Map([...player.files, ...authors.flatMap((story) => [...story.files])])
   // A still that is drawn again gets a new entry, so that an edited story never shows its old one.
   const stills = Object.fromEntries(readOwnStills(folder).filter(([, path]) => files.has(path)))
-  const build = hashAll([ETCDSCOPE_VERSION, ...player.files.values()])
   const report: string[] = []
   for (const [i, story] of stories.entries()) {
     progress?.(`Drawing story ${i + 1} of ${stories.length}: ${story.label}`)
-    const stamp = `<!-- ${hashAll([build, story.text])} -->\n`
-    const kept = readCurrentFiles(folder, story, stamp)
-    const notes = kept === null ? story.verify() : []
-    for (const [path, content] of kept ?? renderFiles(story, stamp)) files.set(path, content)
+    const notes = story.verify()
+    for (const [path, render] of story.files) files.set(path, render())
     if (story.own !== null) stills[story.own.hash] = story.own.stillPath
     const still = story.own === null ? '' : `: ${story.own.stillPath}`
-    report.push(`${kept === null ? 'Drew' : 'Kept'} the still of ${story.label}${still}`)
+    report.push(`Drew the still of ${story.label}${still}`)
     report.push(...notes.map((note) => `  ${note}`))
   }
   report.push(...authors.map(describeAuthorsStory))
@@ -139,29 +133,4 @@ function findRemoval(name: string, folder: string, present: readonly FolderStory
 /** Reports on a story that is kept as it is, because it was not named and is not built in. */
 function describeAuthorsStory({ files }: FolderStory): string {
   return `Kept your still ${[...files.keys()].filter((path) => path.endsWith('.svg')).join(', ')}`
-}
-
-/** Renders a story's files. Each still ends with `stamp`, which identifies the story's text and the player that drew it. */
-function renderFiles({ files }: NamedStory, stamp: string): Files {
-  return new Map(
-    files.map(([path, render]) => [path, path.endsWith('.svg') ? `${String(render())}${stamp}` : render()]),
-  )
-}
-
-/** Returns a story's files from an earlier run, or null if one is missing or a still has another stamp. */
-function readCurrentFiles(folder: string, { files }: NamedStory, stamp: string): Files | null {
-  const found = new Map<string, Uint8Array>()
-  for (const [path] of files) {
-    const content = readOwnFile(folder, path)
-    if (content === null || (path.endsWith('.svg') && !String(content).endsWith(stamp))) return null
-    found.set(path, content)
-  }
-  return found
-}
-
-function hashAll(parts: readonly (string | Uint8Array)[]): string {
-  return parts
-    .reduce((hash, part) => hash.update(part), createHash('sha256'))
-    .digest('hex')
-    .slice(0, 16)
 }

@@ -25,15 +25,12 @@ import { UsageError } from './usage-error.ts'
 export interface NamedStory {
   /** Its ID, or its path as the user wrote it. */
   readonly label: string
-  /** The Markdown of an author's own story. It is empty for a built-in one, which changes only with the player. */
-  readonly text: string
   /** Null for a built-in story. `file` is absolute, `hash` is its `hashStory`, and `stillPath` is relative to the folder. */
   readonly own: { readonly file: string; readonly hash: string; readonly stillPath: string } | null
   /** The attributes of its `<etcd-scope>`, on a page that is next to the story's file. */
   readonly attributes: readonly EmbedAttribute[]
   /** Returns its warnings, and any note about its seed. Throws `UsageError` if it fails. Call it before rendering. */
   readonly verify: () => readonly string[]
-  /** A still follows its prebuilt copy, so that even after an interrupted run, a current still implies a current copy. */
   readonly files: readonly SiteFile[]
 }
 
@@ -81,7 +78,6 @@ function createBuiltIn(name: string): NamedStory {
   const label = name === current ? name : `${name} (now ${current})`
   return {
     label,
-    text: '',
     own: null,
     attributes: getFigure(DEFAULT_LANG).attributes,
     verify: () => [],
@@ -99,7 +95,6 @@ function readOwnStory(path: string, folder: string): NamedStory {
   const lang = page.ok ? page.value.lang : DEFAULT_LANG
   return {
     label: path,
-    text,
     own: { file, hash: hashStory(text), stillPath: still },
     attributes: [['src', basename(file)]],
     verify: () => {
