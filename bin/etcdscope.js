@@ -12,7 +12,7 @@ if (existsSync(new URL('../tools', import.meta.url))) {
   if (['embed', 'etcdscope'].includes(script) && INIT_CWD !== undefined) process.chdir(INIT_CWD)
 
   const { findBundle } = await import('../tools/build/node-bundle.mjs')
-  const bundle = await findBundle('src/node/cli/start.ts')
+  const bundle = await findBundle('tools/build/checkout-cli.ts')
   // In the bundle's folder, the compiled code is deleted with it.
   enableCompileCache(fileURLToPath(new URL('compiled', bundle)))
   await import(bundle)

@@ -62,6 +62,7 @@ const rules = [
     to: { path: '^src/web/ui/', pathNot: '^src/web/ui/(kit|shared)/' },
   },
   { name: 'only tests import from tests/', from: { path: '^src/', pathNot }, to: { path: '^tests/' } },
+  { name: 'nothing in src imports tools/', from: { path: '^src/' }, to: { path: '^tools/' } },
   {
     name: 'only its registry line imports a feature',
     from: { pathNot: '^src/features/' },

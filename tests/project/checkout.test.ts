@@ -7,7 +7,7 @@ import { expect, test } from 'vitest'
 
 import { loadPlayer } from '../../tools/build/cached-player.ts'
 import { findBundle, findOutputFolder } from '../../tools/build/node-bundle.mjs'
-import { listFilesRecursively } from '../../tools/release/list-files.mjs'
+import { listFilesRecursively } from '../../src/node/list-files.mjs'
 import { scratchDir } from '../conformance/scratch.ts'
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url))
@@ -40,23 +40,23 @@ test('every package that is always installed supports each Node that we do', () 
 
 test('the command line is bundled again only when a source has changed', async (context) => {
   const root = scratchDir(context)
-  for (const folder of ['src/node/cli', 'tools']) mkdirSync(join(root, folder), { recursive: true })
-  writeFileSync(join(root, 'src/node/cli/start.ts'), "export * from '../../word.ts'")
+  for (const folder of ['src', 'tools']) mkdirSync(join(root, folder), { recursive: true })
+  writeFileSync(join(root, 'src/main.ts'), "export * from './word.ts'")
   writeFileSync(join(root, 'src/word.ts'), "export const word: string = 'old'")
-  const first = fileURLToPath(await findBundle('src/node/cli/start.ts', root))
+  const first = fileURLToPath(await findBundle('src/main.ts', root))
   expect(readFileSync(first, 'utf8')).toContain('"old"')
 
   writeFileSync(first, 'cached')
-  expect(readFileSync(new URL(await findBundle('src/node/cli/start.ts', root)), 'utf8')).toBe('cached')
+  expect(readFileSync(new URL(await findBundle('src/main.ts', root)), 'utf8')).toBe('cached')
 
   writeFileSync(join(root, 'src/word.ts'), "export const word: string = 'new'")
-  expect(readFileSync(new URL(await findBundle('src/node/cli/start.ts', root)), 'utf8')).toContain('"new"')
+  expect(readFileSync(new URL(await findBundle('src/main.ts', root)), 'utf8')).toContain('"new"')
   // A command that is running may still load its chunks.
   expect(existsSync(first)).toBe(true)
 
   utimesSync(dirname(first), 0, 0)
   writeFileSync(join(root, 'src/word.ts'), "export const word: string = 'newer'")
-  await findBundle('src/node/cli/start.ts', root)
+  await findBundle('src/main.ts', root)
   expect(existsSync(first)).toBe(false)
 })
 

@@ -25,7 +25,7 @@ import { readOwnStills } from '../../src/node/embed/folder-stories.ts'
 import { MANIFEST_PATH, readManifest } from '../../src/node/embed/owned-folder.ts'
 import { serveStaticFiles } from '../../src/node/static-files.ts'
 import { BROWSER_ARGS, findBrowser } from '../../tools/find-browser.mjs'
-import { listFilesRecursively } from '../../tools/release/list-files.mjs'
+import { listFilesRecursively } from '../../src/node/list-files.mjs'
 import { copyCheckout } from '../support/copy-checkout.ts'
 
 /**

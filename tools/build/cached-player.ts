@@ -11,7 +11,7 @@ import {
   listFiles,
   replaceSiblings,
   writeWholeFile,
-} from './checkout-cache.mjs'
+} from '../../src/node/checkout-cache.mjs'
 
 /** Returns a checkout's player. Builds it if a file at the top level or in a source folder has changed since the last call. */
 export async function loadPlayer(

@@ -11,7 +11,7 @@ import {
   listFiles,
   replaceSiblings,
   writeWholeFile,
-} from './checkout-cache.mjs'
+} from '../../src/node/checkout-cache.mjs'
 
 /** The esbuild options that the checkout's command line shares with the release's. */
 export const CLI_BUILD_OPTIONS = /** @type {const} */ ({

@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url'
 import { runCliAsProcess, runCliProgram } from '../../src/node/cli/program.ts'
 import { STORY_COMMAND } from '../../src/node/cli/story-command.ts'
 import { createEmbedCommand, type Player } from '../../src/node/embed/embed-command.ts'
-import { listFilesRecursively } from './list-files.mjs'
+import { listFilesRecursively } from '../../src/node/list-files.mjs'
 
 await runCliAsProcess((argv, io) => {
   const description = 'Put a simulated etcd cluster in your documentation.'

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { zipSync } from 'fflate'
 
-import { listFilesRecursively } from './list-files.mjs'
+import { listFilesRecursively } from '../../src/node/list-files.mjs'
 import { writePackage } from './write-package.ts'
 
 const MAX_SITE_BYTES = 20_000_000

@@ -9,7 +9,8 @@ import { encodeRecording } from '../../model/recording/recording-link.ts'
 import { parseRecording } from '../../model/recording/recording-parse.ts'
 import { RECORDING_VERSION, type Recording, ETCDSCOPE_VERSION } from '../../model/recording/recording.ts'
 import { Simulation } from '../../sim/cluster/simulation.ts'
-import { CLI_COMMANDS, main } from './main.ts'
+import { createEmbedCommand } from '../embed/embed-command.ts'
+import { listCliCommands, main } from './main.ts'
 import type { RunReport } from './run-report.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'etcdscope-cli-'))
@@ -21,10 +22,12 @@ function file(name: string, text: string): string {
   return path
 }
 
+const EMBED = createEmbedCommand(() => expect.unreachable('No test here gets as far as the player.'))
+
 async function etcdscope(...argv: string[]): Promise<{ out: string; err: string; exit: number }> {
   let out = ''
   let err = ''
-  const exit = await main(argv, { out: (text) => (out += text), err: (text) => (err += text) })
+  const exit = await main(argv, { out: (text) => (out += text), err: (text) => (err += text) }, [EMBED])
   return { out, err, exit }
 }
 
@@ -153,7 +156,7 @@ test('--version prints the version, and no command prints the help and exits wit
   expect([exit, err]).toEqual([2, expect.stringContaining('export')])
 })
 
-test.each(CLI_COMMANDS)(
+test.each(listCliCommands([EMBED]))(
   'the help of $usage has an example, and its examples use only its own flags',
   async ({ usage, options, examples }) => {
     const [name = ''] = usage.split(' ')

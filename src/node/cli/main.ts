@@ -2,7 +2,6 @@ import { runCliProgram, type CliCommandSpec } from './program.ts'
 import { DATA_DIR_FLAGS, JSON_FLAG, RUN_FLAGS, type CommandIo } from './args.ts'
 import * as features from '../../features/cli.ts'
 import { STORY_COMMAND } from './story-command.ts'
-import { createEmbedCommand } from '../embed/embed-command.ts'
 import { loadAllLanguages } from '../../i18n/translator.ts'
 import { installCodecs } from '../../model/application.ts'
 
@@ -35,20 +34,25 @@ const CORE_COMMANDS: readonly CliCommandSpec[] = [
     run: async (args, io) => (await import('./export.ts')).exportDataDirsCommand(args, io),
   },
   STORY_COMMAND,
-  // A checkout has no prebuilt player.
-  createEmbedCommand(async () => (await import('../../../tools/build/cached-player.ts')).loadPlayer()),
 ]
 
-/** All subcommands, in the order that `--help` lists them. */
-export const CLI_COMMANDS: readonly CliCommandSpec[] = [
-  ...CORE_COMMANDS,
-  ...Object.values<readonly CliCommandSpec[]>(features).flat(),
-]
+/** Returns all subcommands, in the order that `--help` lists them. */
+export function listCliCommands(extraCommands: readonly CliCommandSpec[]): readonly CliCommandSpec[] {
+  return [...CORE_COMMANDS, ...extraCommands, ...Object.values<readonly CliCommandSpec[]>(features).flat()]
+}
 
-/** Runs the `etcdscope` command, and returns its exit code. */
-export function main(argv: readonly string[], io: CommandIo): Promise<number> {
+/**
+ * Runs the `etcdscope` command, and returns its exit code.
+ * @param extraCommands Those that need the build tools, such as `embed`, which the entry point supplies.
+ */
+export function main(
+  argv: readonly string[],
+  io: CommandIo,
+  extraCommands: readonly CliCommandSpec[] = [],
+): Promise<number> {
   const description = 'Simulate an etcd cluster.'
-  return runCliProgram({ name: 'etcdscope', description, commands: CLI_COMMANDS, prepare }, argv, io)
+  const commands = listCliCommands(extraCommands)
+  return runCliProgram({ name: 'etcdscope', description, commands, prepare }, argv, io)
 }
 
 async function prepare(): Promise<void> {

@@ -13,6 +13,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
+import { createEmbedCommand } from '../embed/embed-command.ts'
 import { main } from './main.ts'
 
 const ENCODINGS = 'tests/fixtures/encodings'
@@ -25,12 +26,18 @@ function file(name: string, text: string): string {
   return join(folder, name)
 }
 
+const EMBED = createEmbedCommand(() => expect.unreachable('No test here gets as far as the player.'))
+
 async function etcdscope(...argv: string[]): Promise<{ out: string; err: string; exit: number }> {
   const printed = { out: '', err: '' }
-  const exit = await main(argv, {
-    out: (text) => (printed.out += text),
-    err: (text) => (printed.err += text),
-  })
+  const exit = await main(
+    argv,
+    {
+      out: (text) => (printed.out += text),
+      err: (text) => (printed.err += text),
+    },
+    [EMBED],
+  )
   return { ...printed, exit }
 }
 

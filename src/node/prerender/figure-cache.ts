@@ -4,7 +4,7 @@ import { existsSync, mkdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { deserialize, serialize } from 'node:v8'
 
-import { writeWholeFile } from '../../../tools/build/checkout-cache.mjs'
+import { writeWholeFile } from '../checkout-cache.mjs'
 import { readColorTokens, readSessionFiles } from '../data-files.ts'
 import type { Still, StoryFigure } from './figures.ts'
 

@@ -66,10 +66,7 @@ export interface PlaythroughOptions {
   readonly captions?: EvaluatedCaptionsByIndex
 }
 
-/**
- * The state of each caption played so far, by index in the outline. If the story fails, it holds those before the
- * error.
- */
+/** The state of each caption played so far, by index in the outline. After an error, it holds those before it. */
 export type EvaluatedCaptionsByIndex = Map<number, EvaluatedStoryCaption>
 
 export interface PlaythroughResult {

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 
-import { createWritableFolder } from '../../../../../tools/build/checkout-cache.mjs'
+import { createWritableFolder } from '../../../../node/checkout-cache.mjs'
 
 const VITE_CONFIG = 'vite.config.ts'
 /** The folder for builds. It is not `dist`, which another process may be serving. */

@@ -2,9 +2,9 @@ import { transformSync } from 'esbuild'
 import { gzipSync } from 'node:zlib'
 import { beforeAll, expect, test } from 'vitest'
 
-import { bundleElementScript } from '../../../tools/build/classic-scripts.ts'
-import { buildElementStyleSheet } from '../../embed/style-sheet.ts'
-import { loadPrerenderedSite, type PrerenderedSite } from './site-files.ts'
+import { buildElementStyleSheet } from '../../src/embed/style-sheet.ts'
+import { loadPrerenderedSite, type PrerenderedSite } from '../../src/node/prerender/site-files.ts'
+import { bundleElementScript } from './classic-scripts.ts'
 
 let site: PrerenderedSite
 beforeAll(async () => {

@@ -15,7 +15,7 @@ import {
 import { tmpdir } from 'node:os'
 import { basename, dirname, join } from 'node:path'
 
-import { listFilesRecursively } from '../release/list-files.mjs'
+import { listFilesRecursively } from './list-files.mjs'
 
 const MAX_AGE_MS = 60 * 60 * 1000
 

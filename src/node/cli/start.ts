@@ -1,5 +1,0 @@
-/** Entry point of the `etcdscope` process. */
-import { main } from './main.ts'
-import { runCliAsProcess } from './program.ts'
-
-await runCliAsProcess(main)
