@@ -32,11 +32,13 @@ const guide = await loadSite(DIST_DIR)
 
 /** A browser tab that shows the built site. Each `open` serves it on a new origin, so its storage starts empty. */
 export class Page {
+  private readonly browser: RunningBrowser
   private readonly problems: string[] = []
   private stopServing: (() => Promise<void>) | null = null
   readonly driver: WebDriver
 
-  constructor(private readonly browser: RunningBrowser) {
+  constructor(browser: RunningBrowser) {
+    this.browser = browser
     this.driver = browser.driver
   }
 

@@ -6,10 +6,13 @@ import { partitionPoint } from './partition-point.ts'
  * pushing and copying are cheap. A list copies the array only when it diverges from that history.
  */
 export class AppendList<T> implements Iterable<T> {
-  private constructor(
-    private readonly items: T[],
-    readonly length: number,
-  ) {}
+  private readonly items: T[]
+  readonly length: number
+
+  private constructor(items: T[], length: number) {
+    this.items = items
+    this.length = length
+  }
 
   static of<T>(...items: T[]): AppendList<T> {
     return new AppendList(items, items.length)

@@ -3,9 +3,12 @@
  * pop order to be deterministic.
  */
 export class Heap<T> {
+  private readonly before: (a: T, b: T) => boolean
   private items: T[] = []
 
-  constructor(private readonly before: (a: T, b: T) => boolean) {}
+  constructor(before: (a: T, b: T) => boolean) {
+    this.before = before
+  }
 
   get size(): number {
     return this.items.length

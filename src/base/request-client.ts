@@ -30,6 +30,7 @@ interface Port {
  * of its response. Failures resolve to an error of type `E`. The owner of the port passes its replies to `receive`.
  */
 export class RequestClient<P extends Protocol<P>, E> {
+  private readonly disconnectedError: E
   private port: Port | null = null
   private nextId = 1
   private readonly pending = new Map<
@@ -38,7 +39,9 @@ export class RequestClient<P extends Protocol<P>, E> {
   >()
 
   /** @param disconnectedError The error for requests that are made while no port is connected. */
-  constructor(private readonly disconnectedError: E) {}
+  constructor(disconnectedError: E) {
+    this.disconnectedError = disconnectedError
+  }
 
   get isConnected(): boolean {
     return this.port !== null

@@ -6,12 +6,17 @@ import { assert } from './assert.ts'
  * name, so an extra draw in the network cannot affect the disk.
  */
 export class Rng {
-  private constructor(
-    private a: number,
-    private b: number,
-    private c: number,
-    private d: number,
-  ) {}
+  private a: number
+  private b: number
+  private c: number
+  private d: number
+
+  private constructor(a: number, b: number, c: number, d: number) {
+    this.a = a
+    this.b = b
+    this.c = c
+    this.d = d
+  }
 
   static fromSeed(seed: number): Rng {
     const rng = new Rng(seed | 0, (seed / 0x1_0000_0000) | 0, 0x9e3779b9 | 0, 1)

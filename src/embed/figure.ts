@@ -32,6 +32,7 @@ export interface PendingCall {
  * the scheduler says so, and keeps it. The frame sleeps while it cannot be seen.
  */
 export class Figure implements ScheduledFigure {
+  readonly element: HTMLElement
   position: Position = 'away'
   phase: ScheduledFigure['phase'] = 'idle'
   readonly #root: ShadowRoot
@@ -56,12 +57,8 @@ export class Figure implements ScheduledFigure {
    * @param site The URL of the folder that contains `etcd-scope.js`.
    * @param pendingCalls The element's calls, oldest first. The figure removes each one that it settles.
    */
-  constructor(
-    readonly element: HTMLElement,
-    root: ShadowRoot,
-    site: string,
-    pendingCalls: Set<PendingCall>,
-  ) {
+  constructor(element: HTMLElement, root: ShadowRoot, site: string, pendingCalls: Set<PendingCall>) {
+    this.element = element
     this.#root = root
     this.#site = site
     this.#pendingCalls = pendingCalls

@@ -18,15 +18,14 @@ export const NO_ACTION = -1
 
 /** The user's actions, numbered from the oldest. */
 export class ActionList {
+  private readonly actions: readonly PacedAction[]
   /** For each action, the time until its last input. */
   readonly waits: readonly ActionWait[]
   private readonly taskOwners = new Map<string, number>()
 
   /** @param awaitedUntil The last of the recorded inputs that are nobody's action, if the user waits for them. */
-  constructor(
-    private readonly actions: readonly PacedAction[],
-    awaitedUntil: SimMicros = 0,
-  ) {
+  constructor(actions: readonly PacedAction[], awaitedUntil: SimMicros = 0) {
+    this.actions = actions
     this.waits = [
       { action: NO_ACTION, from: 0, to: awaitedUntil },
       ...actions.map(({ pos, tasks = [] }, action) => {

@@ -13,15 +13,16 @@ const MAX_UNBATCHED_SPEED = 2
  * asks for 1.5 times that.
  */
 export class SimulationLookAhead {
+  private readonly request: (ahead: { playhead: Pos; until: SimMicros; grain: SimMicros }) => void
   private requestedTo: SimMicros = 0
   /** Whether the frames since the last reset batch several steps each. */
   coarse = false
   minGrain: SimMicros = 0
 
   /** @param request Asks the worker to simulate up to `until`, in frames of at least `grain`. */
-  constructor(
-    private readonly request: (ahead: { playhead: Pos; until: SimMicros; grain: SimMicros }) => void,
-  ) {}
+  constructor(request: (ahead: { playhead: Pos; until: SimMicros; grain: SimMicros }) => void) {
+    this.request = request
+  }
 
   /** Resets the look-ahead for a reset that starts at `pos`. */
   restart(pos: Pos, coarse: boolean): void {

@@ -28,6 +28,7 @@ const PARTS: WorkerHostOptions['chunks'] = {
 
 /** A worker host that runs its slices synchronously and records all its reports. */
 class TestHost {
+  private readonly lines
   readonly reports: MessageFromWorker[] = []
   private waiting: (() => void)[] = []
   private request = 0
@@ -37,7 +38,9 @@ class TestHost {
     chunks: { ...PARTS, line: () => this.lines },
   })
 
-  constructor(private readonly lines = Promise.resolve(runLine)) {}
+  constructor(lines = Promise.resolve(runLine)) {
+    this.lines = lines
+  }
 
   send(message: WorkerRequest): Extract<MessageFromWorker, { readonly kind: 'done' | 'failed' }> {
     const request = ++this.request

@@ -73,12 +73,20 @@ test('a clone is independent of its original and continues identically', () => {
 
 /** A run together with all of its observers. */
 class ObservedRun {
+  private readonly player
+  private readonly watch
+  private readonly requests
+
   constructor(
     recording: Recording,
-    private readonly player = RecordingPlayer.start(recording),
-    private readonly watch = RunObservers.start(recording, INVARIANT_CHECKERS),
-    private readonly requests = new RequestTracker(),
-  ) {}
+    player = RecordingPlayer.start(recording),
+    watch = RunObservers.start(recording, INVARIANT_CHECKERS),
+    requests = new RequestTracker(),
+  ) {
+    this.player = player
+    this.watch = watch
+    this.requests = requests
+  }
 
   runTo(pos: Pos): void {
     this.player.runTo(pos, (sim) => {

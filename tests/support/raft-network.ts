@@ -72,6 +72,7 @@ export const JOINT_EXPLICIT_TRANSITION: ConfChangeV2['transition'] = 'ConfChange
  * synchronously.
  */
 export class RaftTestNetwork {
+  private readonly options: Partial<RaftConfig>
   private readonly nodes = new Map<number, RawNode>()
   private readonly appliedBy = new Map<number, Entry[]>()
   /** Messages in flight. */
@@ -82,7 +83,9 @@ export class RaftTestNetwork {
   readonly reads: { node: number; index: number; context: string }[] = []
   private shouldDrop: (m: Message) => boolean = () => false
 
-  constructor(private readonly options: Partial<RaftConfig>) {}
+  constructor(options: Partial<RaftConfig>) {
+    this.options = options
+  }
 
   get numbers(): readonly number[] {
     return [...this.nodes.keys()]

@@ -37,23 +37,42 @@ type WrittenPages = readonly (readonly (BoltTreePage | undefined)[])[]
  * file.
  */
 export class BoltDb {
+  readonly pageBytes: number
+  /** The file's bytes when it was opened. `written` and `metas` overlay them. */
+  private readonly base: Uint8Array
+  private readonly written: WrittenPages
+  private readonly metas: readonly [BoltMeta | null, BoltMeta | null]
+  /** The meta page of the latest commit. */
+  readonly meta: BoltMeta
+  readonly root: BoltTreePage
+  readonly free: readonly number[]
+  /** IDs of pages freed by the last commit, which the previous tree still references. */
+  readonly pending: readonly number[]
+  /** Pages that the last commit wrote before its meta page, in file order. */
+  readonly dirtyPages: readonly BoltTreePage[]
   private image: Uint8Array | null = null
 
   private constructor(
-    readonly pageBytes: number,
-    /** The file's bytes when it was opened. `written` and `metas` overlay them. */
-    private readonly base: Uint8Array,
-    private readonly written: WrittenPages,
-    private readonly metas: readonly [BoltMeta | null, BoltMeta | null],
-    /** The meta page of the latest commit. */
-    readonly meta: BoltMeta,
-    readonly root: BoltTreePage,
-    readonly free: readonly number[],
-    /** IDs of pages freed by the last commit, which the previous tree still references. */
-    readonly pending: readonly number[],
-    /** Pages that the last commit wrote before its meta page, in file order. */
-    readonly dirtyPages: readonly BoltTreePage[],
-  ) {}
+    pageBytes: number,
+    base: Uint8Array,
+    written: WrittenPages,
+    metas: readonly [BoltMeta | null, BoltMeta | null],
+    meta: BoltMeta,
+    root: BoltTreePage,
+    free: readonly number[],
+    pending: readonly number[],
+    dirtyPages: readonly BoltTreePage[],
+  ) {
+    this.pageBytes = pageBytes
+    this.base = base
+    this.written = written
+    this.metas = metas
+    this.meta = meta
+    this.root = root
+    this.free = free
+    this.pending = pending
+    this.dirtyPages = dirtyPages
+  }
 
   /** Creates an empty file with bbolt's initial layout. */
   static create(): BoltDb {
@@ -256,6 +275,7 @@ interface FreePages {
 
 /** A bbolt write transaction. `commit` returns the resulting db and leaves the original unchanged. */
 export class BoltTxn implements BoltPageAllocator {
+  private readonly db: BoltDb
   readonly pageBytes: number
   private readonly free_: number[]
   private readonly freed: number[] = []
@@ -264,7 +284,8 @@ export class BoltTxn implements BoltPageAllocator {
   private readonly names: BucketTree
   private readonly trees = new Map<BoltKeyString, BucketTree>()
 
-  constructor(private readonly db: BoltDb) {
+  constructor(db: BoltDb) {
+    this.db = db
     this.pageBytes = db.pageBytes
     this.highWater = db.meta.highWater
     // No reader uses the tree from before the last commit, so its pending pages are free now.

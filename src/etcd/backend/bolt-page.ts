@@ -93,13 +93,15 @@ export interface BoltPage {
 
 /** Reads the pages of a bbolt file and throws if one is referenced twice, like bbolt's scan for free pages. */
 export class BoltPageReader {
+  private readonly source: ByteSource
+  private readonly meta: ParsedBoltMeta
   /** IDs of the pages read so far, plus the two meta pages. */
   readonly used = new Set<number>([0, 1])
 
-  constructor(
-    private readonly source: ByteSource,
-    private readonly meta: ParsedBoltMeta,
-  ) {}
+  constructor(source: ByteSource, meta: ParsedBoltMeta) {
+    this.source = source
+    this.meta = meta
+  }
 
   /** Reads a branch or leaf page and marks it as used. */
   readTreePage(id: number): BoltPage {

@@ -44,15 +44,24 @@ export interface BoltPageAllocator {
 
 /** A mutable in-memory copy of a page, private to the current transaction. */
 class Node {
+  page: BoltTreePage | null
+  parent: Node | null
+  leaf: boolean
+  items: BoltPageElement<BoltLeafValue | BoltTreePage | Node>[]
   unbalanced = false
   released = false
 
   constructor(
-    public page: BoltTreePage | null,
-    public parent: Node | null,
-    public leaf: boolean,
-    public items: BoltPageElement<BoltLeafValue | BoltTreePage | Node>[],
-  ) {}
+    page: BoltTreePage | null,
+    parent: Node | null,
+    leaf: boolean,
+    items: BoltPageElement<BoltLeafValue | BoltTreePage | Node>[],
+  ) {
+    this.page = page
+    this.parent = parent
+    this.leaf = leaf
+    this.items = items
+  }
 }
 
 const MIN_KEYS_PER_PAGE = 2
@@ -64,15 +73,17 @@ const DEFAULT_FILL = 0.5
  * DIFF(etcd): bbolt rebalances in Go map order; here it goes from left to right.
  */
 export class BucketTree {
+  private readonly pager: BoltPageAllocator
+  private readonly before: Bucket
   /** Fraction of a page that is filled when a node is split (bbolt's `FillPercent`). */
   fill = DEFAULT_FILL
   private top: Node | null = null
   private readonly emptied: Node[] = []
 
-  constructor(
-    private readonly pager: BoltPageAllocator,
-    private readonly before: Bucket,
-  ) {}
+  constructor(pager: BoltPageAllocator, before: Bucket) {
+    this.pager = pager
+    this.before = before
+  }
 
   get isDirty(): boolean {
     return this.top !== null

@@ -19,10 +19,13 @@ export interface LazyDbFileContent {
  * last durable version, possibly with some of the new pages written.
  */
 export class CopyOnWriteDbFile {
-  constructor(
-    readonly content: LazyDbFileContent,
-    readonly durable: LazyDbFileContent | null,
-  ) {}
+  readonly content: LazyDbFileContent
+  readonly durable: LazyDbFileContent | null
+
+  constructor(content: LazyDbFileContent, durable: LazyDbFileContent | null) {
+    this.content = content
+    this.durable = durable
+  }
 
   get length(): number {
     return this.content.length
@@ -79,11 +82,15 @@ export class CopyOnWriteDbFile {
 }
 
 class FlippedContent implements LazyDbFileContent {
-  constructor(
-    private readonly content: LazyDbFileContent,
-    private readonly offset: number,
-    private readonly bit: number,
-  ) {}
+  private readonly content: LazyDbFileContent
+  private readonly offset: number
+  private readonly bit: number
+
+  constructor(content: LazyDbFileContent, offset: number, bit: number) {
+    this.content = content
+    this.offset = offset
+    this.bit = bit
+  }
 
   get length(): number {
     return this.content.length

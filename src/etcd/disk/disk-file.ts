@@ -19,16 +19,27 @@ interface Block {
  */
 export class DiskFile {
   static readonly EMPTY = new DiskFile([], 0, 0, 0, [])
+  private readonly blocks: readonly Block[]
+  /** Number of bytes written. The rest, up to `size`, is preallocated and reads as zeros. */
+  readonly length: number
+  readonly durableLength: number
+  private readonly allocated: number
+  /** The positions, in bits, that differ from what was written. Only an observer knows them; etcd must not look. */
+  private readonly flipped: readonly number[]
 
   private constructor(
-    private readonly blocks: readonly Block[],
-    /** Number of bytes written. The rest, up to `size`, is preallocated and reads as zeros. */
-    readonly length: number,
-    readonly durableLength: number,
-    private readonly allocated: number,
-    /** The positions, in bits, that differ from what was written. Only an observer knows them; etcd must not look. */
-    private readonly flipped: readonly number[],
-  ) {}
+    blocks: readonly Block[],
+    length: number,
+    durableLength: number,
+    allocated: number,
+    flipped: readonly number[],
+  ) {
+    this.blocks = blocks
+    this.length = length
+    this.durableLength = durableLength
+    this.allocated = allocated
+    this.flipped = flipped
+  }
 
   /** File size as a directory listing shows it, including preallocated space. */
   get size(): number {

@@ -257,7 +257,11 @@ function durableContent(file: DiskFile): LazyDbFileContent | null {
 }
 
 class PlainContent implements LazyDbFileContent {
-  constructor(private readonly content: Uint8Array) {}
+  private readonly content: Uint8Array
+
+  constructor(content: Uint8Array) {
+    this.content = content
+  }
 
   get length(): number {
     return this.content.length

@@ -45,10 +45,13 @@ export function* withAuthentication(cmd: EtcdctlInvocation, running: CommandCoro
  * stream.
  */
 class AuthenticatedClients {
+  private readonly cmd: EtcdctlInvocation
   private readonly tokens = new Map<string, Token>()
   private credentials: Credentials | null = null
 
-  constructor(private readonly cmd: EtcdctlInvocation) {}
+  constructor(cmd: EtcdctlInvocation) {
+    this.cmd = cmd
+  }
 
   *perform(effect: CommandIoRequest): Step<CommandIoResult> {
     switch (effect.kind) {

@@ -33,13 +33,18 @@ export type OutputFormat = 'simple' | 'json' | 'fields' | 'table'
 
 /** A parsed etcdctl command line with its shell, and helpers to read flags, send requests and print responses. */
 export class EtcdctlInvocation {
-  constructor(
-    readonly args: readonly string[],
-    /** Number of `args` before `--`, or -1 if there is no `--`. */
-    readonly argsLenAtDash: number,
-    readonly flags: FlagValues,
-    readonly shell: CommandShell,
-  ) {}
+  readonly args: readonly string[]
+  /** Number of `args` before `--`, or -1 if there is no `--`. */
+  readonly argsLenAtDash: number
+  readonly flags: FlagValues
+  readonly shell: CommandShell
+
+  constructor(args: readonly string[], argsLenAtDash: number, flags: FlagValues, shell: CommandShell) {
+    this.args = args
+    this.argsLenAtDash = argsLenAtDash
+    this.flags = flags
+    this.shell = shell
+  }
 
   stringFlag(name: string): string {
     return this.flags.get(name) ?? ''

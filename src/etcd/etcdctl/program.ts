@@ -194,11 +194,11 @@ export class InterruptedError extends Error {}
 
 /** Ends a command with a message and an exit code, like etcdctl's `ExitWithError`. `runCliTool` catches it. */
 export class ExitError extends Error {
-  constructor(
-    readonly exitCode: number,
-    message: string,
-  ) {
+  readonly exitCode: number
+
+  constructor(exitCode: number, message: string) {
     super(message)
+    this.exitCode = exitCode
   }
 }
 

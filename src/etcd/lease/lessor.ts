@@ -35,6 +35,7 @@ const SMOOTH_RATE = 750
  * Invariant: a key is attached to at most one lease.
  */
 export class Lessor {
+  minTtl: number
   /** Leases by ID. Every change replaces the map instead of mutating it. */
   leases: ReadonlyMap<Id64, Lease> = new Map()
   private owners: ReadonlyMap<string, Id64> = new Map()
@@ -43,7 +44,9 @@ export class Lessor {
   private primary = false
 
   /** `minTtl` is in seconds. Shorter TTLs are raised to it. */
-  constructor(public minTtl: number) {}
+  constructor(minTtl: number) {
+    this.minTtl = minTtl
+  }
 
   /** Returns a copy that shares all its maps, which is safe because they are never mutated. */
   clone(): Lessor {

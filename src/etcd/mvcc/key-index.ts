@@ -26,6 +26,8 @@ export interface KeyVersion {
  */
 export class KeyIndex {
   static readonly EMPTY = new KeyIndex(AppendList.of<KeyGeneration>(), null)
+  readonly closed: AppendList<KeyGeneration>
+  readonly open: KeyGeneration | null
 
   /**
    * Builds a key's index from its oldest row in the backend (etcd's `restore`). Its creation and earlier versions may
@@ -37,10 +39,10 @@ export class KeyIndex {
     return new KeyIndex(KeyIndex.EMPTY.closed, open)
   }
 
-  private constructor(
-    readonly closed: AppendList<KeyGeneration>,
-    readonly open: KeyGeneration | null,
-  ) {}
+  private constructor(closed: AppendList<KeyGeneration>, open: KeyGeneration | null) {
+    this.closed = closed
+    this.open = open
+  }
 
   put(revision: Revision): KeyIndex {
     this.assertLater(revision)

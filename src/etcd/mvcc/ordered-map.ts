@@ -1,9 +1,12 @@
 /** A sorted map backed by a persistent AVL tree. Nodes are immutable, so cloning is O(1). */
 export class OrderedMap<K, V> {
+  private readonly compare: (a: K, b: K) => number
   private root: Node<K, V> | null = null
 
   /** `compare` returns a negative number if `a` sorts before `b`, and 0 if they are equal. */
-  constructor(private readonly compare: (a: K, b: K) => number) {}
+  constructor(compare: (a: K, b: K) => number) {
+    this.compare = compare
+  }
 
   get size(): number {
     return sizeOf(this.root)

@@ -18,7 +18,11 @@ export interface KeyRange {
 
 /** The in-memory index from each key to its revisions, in key order (etcd's mvcc `treeIndex`). */
 export class TreeIndex {
-  private constructor(private readonly tree: OrderedMap<MvccKeyString, KeyIndex>) {}
+  private readonly tree: OrderedMap<MvccKeyString, KeyIndex>
+
+  private constructor(tree: OrderedMap<MvccKeyString, KeyIndex>) {
+    this.tree = tree
+  }
 
   static empty(): TreeIndex {
     return new TreeIndex(new OrderedMap(compareText))

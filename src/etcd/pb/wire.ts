@@ -84,6 +84,7 @@ export class WireError extends Error {}
 type ProtoReadFn<T> = (fields: ProtoWireReader) => T
 
 export class ProtoWireReader {
+  private readonly input: Uint8Array
   /** The number of the current field, set by `next`. */
   field = 0
   private wireType = VARINT
@@ -92,7 +93,9 @@ export class ProtoWireReader {
   private high = 0
   private low = 0
 
-  constructor(private readonly input: Uint8Array) {}
+  constructor(input: Uint8Array) {
+    this.input = input
+  }
 
   /** Advances to the next field, whose value must then be read or skipped. Returns false at the end. */
   next(): boolean {

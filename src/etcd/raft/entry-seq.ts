@@ -11,13 +11,18 @@ const CHUNK_LENGTH = 256
  * pushes in place; any other copies that chunk first.
  */
 export class ContiguousEntries {
-  private constructor(
-    private chunks: Entry[][],
-    /** Offset of the first entry within the first chunk. */
-    private skip: number,
-    private firstIndex: number,
-    private count: number,
-  ) {}
+  private chunks: Entry[][]
+  /** Offset of the first entry within the first chunk. */
+  private skip: number
+  private firstIndex: number
+  private count: number
+
+  private constructor(chunks: Entry[][], skip: number, firstIndex: number, count: number) {
+    this.chunks = chunks
+    this.skip = skip
+    this.firstIndex = firstIndex
+    this.count = count
+  }
 
   static startingAt(first: number): ContiguousEntries {
     return new ContiguousEntries([], 0, first, 0)

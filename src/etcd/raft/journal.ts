@@ -8,19 +8,28 @@ import type { RaftRelease } from './release.ts'
 
 /** Buffers the events and log lines of one Raft node until the driver drains them. */
 export class RaftEventBuffer {
+  readonly debugLines: boolean
+  /**
+   * True if a safety rule is disabled, which eventually violates the library's own invariants. DIFF(etcd): etcd would
+   * panic, but the node then keeps running so that the user can see the damage.
+   */
+  private readonly toleratesViolations: boolean
+  /** True to report a panic to the driver as an event, which ends that process, instead of halting the simulation. */
+  private readonly reportsPanics: boolean
+  readonly logFormat: RaftLogLineFormat
   private events: RaftEvent[] = []
 
   constructor(
-    readonly debugLines: boolean,
-    /**
-     * True if a safety rule is disabled, which eventually violates the library's own invariants. DIFF(etcd): etcd would
-     * panic, but the node then keeps running so that the user can see the damage.
-     */
-    private readonly toleratesViolations: boolean,
-    /** True to report a panic to the driver as an event, which ends that process, instead of halting the simulation. */
-    private readonly reportsPanics = false,
-    readonly logFormat: RaftLogLineFormat = RAFT_LOG_LINE_FORMATS['3.7'],
-  ) {}
+    debugLines: boolean,
+    toleratesViolations: boolean,
+    reportsPanics = false,
+    logFormat: RaftLogLineFormat = RAFT_LOG_LINE_FORMATS['3.7'],
+  ) {
+    this.debugLines = debugLines
+    this.toleratesViolations = toleratesViolations
+    this.reportsPanics = reportsPanics
+    this.logFormat = logFormat
+  }
 
   clone(): RaftEventBuffer {
     const copy = new RaftEventBuffer(

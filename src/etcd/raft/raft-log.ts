@@ -11,20 +11,42 @@ import { UnstableLog } from './unstable.ts'
  * Invariants: applied ≤ applying ≤ committed ≤ lastIndex(), and firstIndex() ≤ committed + 1.
  */
 export class RaftLog {
+  readonly storage: MemoryStorage
+  private readonly journal: RaftEventBuffer
+  readonly unstable: UnstableLog
+  /** The highest index known to be stored on a quorum. */
+  committed: number
+  /** The highest index given to the application to apply. */
+  private applyingIndex: number
+  private appliedIndex: number
+  private readonly maxApplyingSize: number
+  private applyingSize: number
+  private applyingPaused: boolean
+  private readonly sizeOf: EntrySizeFn
+
   private constructor(
-    readonly storage: MemoryStorage,
-    private readonly journal: RaftEventBuffer,
-    readonly unstable: UnstableLog,
-    /** The highest index known to be stored on a quorum. */
-    public committed: number,
-    /** The highest index given to the application to apply. */
-    private applyingIndex: number,
-    private appliedIndex: number,
-    private readonly maxApplyingSize: number,
-    private applyingSize: number,
-    private applyingPaused: boolean,
-    private readonly sizeOf: EntrySizeFn,
-  ) {}
+    storage: MemoryStorage,
+    journal: RaftEventBuffer,
+    unstable: UnstableLog,
+    committed: number,
+    applyingIndex: number,
+    appliedIndex: number,
+    maxApplyingSize: number,
+    applyingSize: number,
+    applyingPaused: boolean,
+    sizeOf: EntrySizeFn,
+  ) {
+    this.storage = storage
+    this.journal = journal
+    this.unstable = unstable
+    this.committed = committed
+    this.applyingIndex = applyingIndex
+    this.appliedIndex = appliedIndex
+    this.maxApplyingSize = maxApplyingSize
+    this.applyingSize = applyingSize
+    this.applyingPaused = applyingPaused
+    this.sizeOf = sizeOf
+  }
 
   static open(
     storage: MemoryStorage,

@@ -51,6 +51,12 @@ export interface RaftSettings {
  * Invariant: all messages leave through `send`, and responses that imply durability wait in `msgsAfterAppend`.
  */
 export class Raft {
+  readonly id: Id64
+  settings: RaftSettings
+  readonly rng: Rng
+  readonly journal: RaftEventBuffer
+  readonly log: RaftLog
+  trk: ProgressTracker
   term = 0
   vote: Id64 = ID_NONE
   lead: Id64 = ID_NONE
@@ -75,13 +81,19 @@ export class Raft {
   reportedTransferee: Id64 = ID_NONE
 
   private constructor(
-    readonly id: Id64,
-    public settings: RaftSettings,
-    readonly rng: Rng,
-    readonly journal: RaftEventBuffer,
-    readonly log: RaftLog,
-    public trk: ProgressTracker,
+    id: Id64,
+    settings: RaftSettings,
+    rng: Rng,
+    journal: RaftEventBuffer,
+    log: RaftLog,
+    trk: ProgressTracker,
   ) {
+    this.id = id
+    this.settings = settings
+    this.rng = rng
+    this.journal = journal
+    this.log = log
+    this.trk = trk
     this.readOnly = createReadOnlyQueue(settings.release)
   }
 

@@ -30,11 +30,14 @@ function config(id: Id64, fields: Partial<RaftConfig> = {}): RaftConfig {
 
 /** Three Raft nodes connected by a network with instant delivery. */
 class Cluster {
+  readonly nodes: readonly RawNode[]
   readonly applied: Entry[][] = [[], [], []]
   readonly events: RaftEvent[][] = [[], [], []]
   private queue: Message[] = []
 
-  constructor(readonly nodes: readonly RawNode[]) {}
+  constructor(nodes: readonly RawNode[]) {
+    this.nodes = nodes
+  }
 
   settle(reaches: (m: Message) => boolean = () => true): void {
     for (let busy = true; busy;) {

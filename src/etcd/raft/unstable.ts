@@ -10,13 +10,25 @@ import type { RaftEventBuffer } from './journal.ts'
  * with the same index until that is overwritten.
  */
 export class UnstableLog {
+  private readonly journal: RaftEventBuffer
+  private pending: Snapshot | null
+  private entries: ContiguousEntries
+  private inProgress: number
+  private snapshotInProgress: boolean
+
   private constructor(
-    private readonly journal: RaftEventBuffer,
-    private pending: Snapshot | null,
-    private entries: ContiguousEntries,
-    private inProgress: number,
-    private snapshotInProgress: boolean,
-  ) {}
+    journal: RaftEventBuffer,
+    pending: Snapshot | null,
+    entries: ContiguousEntries,
+    inProgress: number,
+    snapshotInProgress: boolean,
+  ) {
+    this.journal = journal
+    this.pending = pending
+    this.entries = entries
+    this.inProgress = inProgress
+    this.snapshotInProgress = snapshotInProgress
+  }
 
   static startingAt(journal: RaftEventBuffer, offset: number): UnstableLog {
     return new UnstableLog(journal, null, ContiguousEntries.startingAt(offset), offset, false)

@@ -50,6 +50,14 @@ export interface ServerOptions {
  * `server.ts`. Durable state lives on `disk`, so discarding this object simulates a crash.
  */
 export class ServerState {
+  options: ServerOptions
+  readonly disk: Disk
+  readonly node: RawNode
+  readonly wal: Wal
+  readonly backend: Backend
+  kv: KvStore
+  readonly ids: RequestIdGenerator
+  snapshots
   /**
    * The server's view of the leader (ID_NONE if there is none), term and commit index. Only the Ready loop updates
    * them: `lead` and `committed` on taking a Ready, `term` on applying an entry. A stalled member therefore keeps stale
@@ -100,15 +108,23 @@ export class ServerState {
   corruptionCheck: { readonly own: KvHash; readonly peers: readonly PeerKvHash[] } | null = null
 
   constructor(
-    public options: ServerOptions,
-    readonly disk: Disk,
-    readonly node: RawNode,
-    readonly wal: Wal,
-    readonly backend: Backend,
-    public kv: KvStore,
-    readonly ids: RequestIdGenerator,
-    public snapshots = initialSnapshotBookkeeping(0),
+    options: ServerOptions,
+    disk: Disk,
+    node: RawNode,
+    wal: Wal,
+    backend: Backend,
+    kv: KvStore,
+    ids: RequestIdGenerator,
+    snapshots = initialSnapshotBookkeeping(0),
   ) {
+    this.options = options
+    this.disk = disk
+    this.node = node
+    this.wal = wal
+    this.backend = backend
+    this.kv = kv
+    this.ids = ids
+    this.snapshots = snapshots
     this.api = new ClientApiState(options.config.electionMs)
   }
 
@@ -235,10 +251,13 @@ class PeerStatus {
  * milliseconds, and an 8-bit counter that overflows into the timestamp.
  */
 export class RequestIdGenerator {
-  private constructor(
-    private readonly prefix: bigint,
-    private suffix: bigint,
-  ) {}
+  private readonly prefix: bigint
+  private suffix: bigint
+
+  private constructor(prefix: bigint, suffix: bigint) {
+    this.prefix = prefix
+    this.suffix = suffix
+  }
 
   static startingAt(member: Id64, wallMillis: number): RequestIdGenerator {
     return new RequestIdGenerator(

@@ -59,15 +59,16 @@ export function readWalEntriesAtRows(log: WalRecordIndex, rows: NumericColumn): 
 }
 
 class RecordReader {
+  private readonly log: WalRecordIndex
+  private readonly start: WalStartSnapshot
   metadata: Uint8Array | null = null
   readonly rows = new NumericColumn('u32')
   readonly resurrected: ResurrectedEntryCounter
   lastIndex = 0
 
-  constructor(
-    private readonly log: WalRecordIndex,
-    private readonly start: WalStartSnapshot,
-  ) {
+  constructor(log: WalRecordIndex, start: WalStartSnapshot) {
+    this.log = log
+    this.start = start
     this.resurrected = new ResurrectedEntryCounter(start)
   }
 

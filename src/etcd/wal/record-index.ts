@@ -37,6 +37,8 @@ export interface WalProblem {
  * segments. It keeps about 40 bytes per record in memory, and reads record data on demand.
  */
 export class WalRecordIndex {
+  readonly segments: readonly WalSegment[]
+  private readonly kindOf: (entry: Entry) => string
   readonly files: WalFile[] = []
   /** How the scan of the last segment that was read ended. */
   end: WalSegmentEndStatus = { kind: 'clean' }
@@ -69,9 +71,11 @@ export class WalRecordIndex {
    */
   constructor(
     files: FileSet,
-    readonly segments: readonly WalSegment[] = listWalSegments(files),
-    private readonly kindOf: (entry: Entry) => string = () => '',
+    segments: readonly WalSegment[] = listWalSegments(files),
+    kindOf: (entry: Entry) => string = () => '',
   ) {
+    this.segments = segments
+    this.kindOf = kindOf
     for (const [i, segment] of segments.entries()) {
       const source = files.source(segment.path)
       const isLast = i === segments.length - 1

@@ -5,6 +5,7 @@ import type { TermAndIndex } from '../../model/raft-state.ts'
  * before its snapshot, and with it the truncation that the record stands for. Give this the same records, in order.
  */
 export class ResurrectedEntryCounter {
+  private readonly start: TermAndIndex
   /** The number of such entries. They are the first ones after the snapshot. */
   count = 0
   /** The number of entries that `ReadAll` has collected, and the term of the first. */
@@ -13,7 +14,9 @@ export class ResurrectedEntryCounter {
   /** The term of the latest entry that has the snapshot's index, or null if that is in an earlier segment. */
   private termAtStart: number | null = null
 
-  constructor(private readonly start: TermAndIndex) {}
+  constructor(start: TermAndIndex) {
+    this.start = start
+  }
 
   addEntry(index: number, term: number): void {
     const before = index - this.start.index - 1

@@ -24,9 +24,12 @@ const BUFFER_BYTES = 128 * 1024
  * pages when it overflows. It only counts bytes; the data is already on the simulated disk.
  */
 class WalPageBuffer {
+  private offset: number
   private buffered = 0
 
-  constructor(private offset: number) {}
+  constructor(offset: number) {
+    this.offset = offset
+  }
 
   /** The file offset up to which bytes have been passed to the operating system. */
   get flushed(): number {
@@ -120,6 +123,10 @@ const FROM_THE_START: WalStartSnapshot = { index: 0, term: 0 }
  * Invariant: the tail segment contains only complete frames, and `crc` is that of the last record.
  */
 export class Wal {
+  private readonly disk: Disk
+  private readonly metadata: Uint8Array
+  private segmentBytes: number
+  private tail: WalSegment
   private crc = 0
   private lastIndex = 0
   private state = EMPTY_HARD_STATE
@@ -131,12 +138,11 @@ export class Wal {
   /** Number of files taken from the file pipeline, which determines the next one's name. */
   private cuts = 0
 
-  private constructor(
-    private readonly disk: Disk,
-    private readonly metadata: Uint8Array,
-    private segmentBytes: number,
-    private tail: WalSegment,
-  ) {
+  private constructor(disk: Disk, metadata: Uint8Array, segmentBytes: number, tail: WalSegment) {
+    this.disk = disk
+    this.metadata = metadata
+    this.segmentBytes = segmentBytes
+    this.tail = tail
     this.locks = [tail]
   }
 

@@ -19,7 +19,11 @@ const REPEATS = { atFirst: 600, many: 3000, later: 20 }
 
 /** Consumes a run's trace events in order. Its own state stays small, and clones are independent. */
 export class ActivityRecognizer {
-  private constructor(private readonly state: ReturnType<typeof createState>) {}
+  private readonly state: ReturnType<typeof createState>
+
+  private constructor(state: ReturnType<typeof createState>) {
+    this.state = state
+  }
 
   /** @param picked The only remote request to follow, instead of those that are isolated. */
   static start(config: ClusterConfig, picked: number | null = null): ActivityRecognizer {

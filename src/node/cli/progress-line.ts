@@ -14,14 +14,15 @@ interface Terminal {
  * the simulation does not yield to the event loop.
  */
 export class ProgressLine {
+  private readonly terminal: Terminal
+  private readonly now: () => number
   private nextDrawAt: number
   private isShown = false
 
   /** @param now Returns the time in milliseconds. */
-  constructor(
-    private readonly terminal: Terminal,
-    private readonly now: () => number = () => performance.now(),
-  ) {
+  constructor(terminal: Terminal, now: () => number = () => performance.now()) {
+    this.terminal = terminal
+    this.now = now
     this.nextDrawAt = now() + DELAY_MS
   }
 

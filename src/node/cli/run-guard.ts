@@ -30,15 +30,24 @@ export class RunLimitError extends Error {}
 
 /** Reports the progress of a run on the command line, and stops it at a limit or as soon as it is bound to reach one. */
 export class RunGuard {
+  private readonly player: RecordingPlayer
+  private readonly end: SimMicros | null
+  private readonly progress: ((text: string) => void) | undefined
+  private readonly limits
   private lastInput = { count: 0, at: 0, work: 0 }
 
   /** @param end The time at which the run ends, or null if a script decides. */
   constructor(
-    private readonly player: RecordingPlayer,
-    private readonly end: SimMicros | null,
-    private readonly progress?: (text: string) => void,
-    private readonly limits = CLI_RUN_LIMITS,
-  ) {}
+    player: RecordingPlayer,
+    end: SimMicros | null,
+    progress?: (text: string) => void,
+    limits = CLI_RUN_LIMITS,
+  ) {
+    this.player = player
+    this.end = end
+    this.progress = progress
+    this.limits = limits
+  }
 
   /** Call it after every step. Throws `RunLimitError`. */
   check(sim: Simulation): void {

@@ -28,11 +28,14 @@ function toRegularWidth(room: number, style: TextStyle): number {
 
 /** Collects the marks of a figure from top to bottom. */
 class Pen {
+  readonly width: number
   readonly marks: Mark[] = []
   /** The top of the next row, in px. */
   y = 0
 
-  constructor(readonly width: number) {}
+  constructor(width: number) {
+    this.width = width
+  }
 
   /** Writes text that is centered on `dy` below the row's top, and shortened to `room` px. */
   write(

@@ -1,8 +1,11 @@
 /** Bounded cache for the results of a pure function, by string key. Evicts the oldest entry when full. */
 export class MemoCache<T> {
+  private readonly limit: number
   private readonly results = new Map<string, T>()
 
-  constructor(private readonly limit: number) {}
+  constructor(limit: number) {
+    this.limit = limit
+  }
 
   getOrCompute(key: string, compute: () => T): T {
     const known = this.results.get(key)

@@ -51,6 +51,11 @@ export interface WorkloadState {
  * The rest of this folder is functions that change it. `Simulation` is its public interface.
  */
 export class SimClusterState {
+  readonly seed: number
+  /** The recording's config, with the changes of the `limit` and `take-over` inputs so far. */
+  config: ClusterConfig
+  readonly rngs: SubsystemRngs
+  readonly links: SimNetworkLinks
   at: SimMicros = 0
   seq = 0
   /** Number of steps executed so far. */
@@ -108,13 +113,11 @@ export class SimClusterState {
   /** Trace ID of this step's first event, or -1 if it has emitted none yet. */
   private stepFirst = -1
 
-  private constructor(
-    readonly seed: number,
-    /** The recording's config, with the changes of the `limit` and `take-over` inputs so far. */
-    public config: ClusterConfig,
-    readonly rngs: SubsystemRngs,
-    readonly links: SimNetworkLinks,
-  ) {
+  private constructor(seed: number, config: ClusterConfig, rngs: SubsystemRngs, links: SimNetworkLinks) {
+    this.seed = seed
+    this.config = config
+    this.rngs = rngs
+    this.links = links
     this.configuredTo = new Map([[clusterIdOf(config), config.initialCluster.length]])
   }
 

@@ -6,14 +6,23 @@ import type { SimMicros } from '../../model/position.ts'
  */
 export class MachineClock {
   static readonly ACCURATE = new MachineClock(100, 0, 0, null)
+  readonly percent: number
+  private readonly setAt: SimMicros
+  private readonly localAtSet: SimMicros
+  /** The clock as it was before its speed last changed. */
+  private readonly earlier: MachineClock | null
 
   private constructor(
-    readonly percent: number,
-    private readonly setAt: SimMicros,
-    private readonly localAtSet: SimMicros,
-    /** The clock as it was before its speed last changed. */
-    private readonly earlier: MachineClock | null,
-  ) {}
+    percent: number,
+    setAt: SimMicros,
+    localAtSet: SimMicros,
+    earlier: MachineClock | null,
+  ) {
+    this.percent = percent
+    this.setAt = setAt
+    this.localAtSet = localAtSet
+    this.earlier = earlier
+  }
 
   /** Returns a clock that runs at `percent` of normal speed from time `at` on, without jumping. */
   withSpeed(percent: number, at: SimMicros): MachineClock {

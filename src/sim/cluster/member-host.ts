@@ -68,12 +68,13 @@ const RETRY_DELAY_MICROS = 50_000
 
 /** Implements `ServerHost` for one member, connecting its server to the simulated clock, network, disk and trace. */
 class MemberHost implements ServerHost {
+  private readonly cluster: SimClusterState
+  private readonly member: SimMember
   private readonly nameOf: (id: Id64) => Name
 
-  constructor(
-    private readonly cluster: SimClusterState,
-    private readonly member: SimMember,
-  ) {
+  constructor(cluster: SimClusterState, member: SimMember) {
+    this.cluster = cluster
+    this.member = member
     this.nameOf = createMemberNameResolver((id) => cluster.resolveId(id))
   }
 

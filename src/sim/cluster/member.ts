@@ -35,6 +35,12 @@ export interface MemberIdentity {
 
 /** A simulated machine: a name, a disk and, while it is up, an etcd process. */
 export class SimMember {
+  identity: MemberIdentity
+  readonly index: number
+  tickPhase: SimMicros
+  /** Interval between two ticks, in simulated microseconds. */
+  tickMicros: SimMicros
+  fsyncMicros: SimMicros
   status: MemberProcessStatus = 'down'
   disk = new Disk()
   server: ServerState | null = null
@@ -94,13 +100,17 @@ export class SimMember {
   priorIncarnations = 0
 
   constructor(
-    public identity: MemberIdentity,
-    readonly index: number,
-    public tickPhase: SimMicros,
-    /** Interval between two ticks, in simulated microseconds. */
-    public tickMicros: SimMicros,
-    public fsyncMicros: SimMicros,
+    identity: MemberIdentity,
+    index: number,
+    tickPhase: SimMicros,
+    tickMicros: SimMicros,
+    fsyncMicros: SimMicros,
   ) {
+    this.identity = identity
+    this.index = index
+    this.tickPhase = tickPhase
+    this.tickMicros = tickMicros
+    this.fsyncMicros = fsyncMicros
     this.dataDir = `${identity.name}.etcd`
   }
 

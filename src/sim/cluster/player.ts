@@ -21,14 +21,26 @@ const READS_DISK: ReadonlySet<Input['kind']> = new Set(['restart', 'start'])
  * of past states that share unchanged data.
  */
 export class RecordingPlayer {
+  readonly recording: Recording
+  private current: Simulation
+  private done: number
+  /** Keyframes in position order. The first is the initial state, unless `forgetBefore` has dropped it. Empty if the player cannot seek. */
+  private keyframes: readonly Keyframe[]
+  private readonly retention: TraceRetention | null
+
   private constructor(
-    readonly recording: Recording,
-    private current: Simulation,
-    private done: number,
-    /** Keyframes in position order. The first is the initial state, unless `forgetBefore` has dropped it. Empty if the player cannot seek. */
-    private keyframes: readonly Keyframe[],
-    private readonly retention: TraceRetention | null,
-  ) {}
+    recording: Recording,
+    current: Simulation,
+    done: number,
+    keyframes: readonly Keyframe[],
+    retention: TraceRetention | null,
+  ) {
+    this.recording = recording
+    this.current = current
+    this.done = done
+    this.keyframes = keyframes
+    this.retention = retention
+  }
 
   /** With a `retention`, memory is bounded: the player evicts old events and keyframes, and replays them when needed. */
   static start(recording: Recording, retention: TraceRetention | null = null): RecordingPlayer {

@@ -30,8 +30,12 @@ import { summarizeEntry } from './summarize-entry.ts'
  * read-only.
  */
 export class Simulation {
+  readonly cluster: SimClusterState
+
   /** `cluster` is exposed only for tests. Other code uses the accessors below. */
-  private constructor(readonly cluster: SimClusterState) {}
+  private constructor(cluster: SimClusterState) {
+    this.cluster = cluster
+  }
 
   static create(seed: number, config: ClusterConfig): Simulation {
     return new Simulation(SimClusterState.create(seed, config))

@@ -103,13 +103,15 @@ interface RunningJob extends EtcdctlJob {
  * of the simulation, so `settle` must be called after every step.
  */
 export class EtcdctlJobRunner {
+  private readonly sim: Simulation
+  private readonly apply: (input: Input) => string | null
   private readonly jobs = new Map<number, RunningJob>()
 
   /** `apply` applies an input now, or returns the reason it is invalid. */
-  constructor(
-    private readonly sim: Simulation,
-    private readonly apply: (input: Input) => string | null,
-  ) {}
+  constructor(sim: Simulation, apply: (input: Input) => string | null) {
+    this.sim = sim
+    this.apply = apply
+  }
 
   /** Starts a command under a caller-chosen ID. `argv` includes the tool's name. The command may finish immediately. */
   start(jobId: number, argv: readonly string[], options: EtcdctlJobOptions): void {

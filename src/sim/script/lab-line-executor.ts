@@ -96,16 +96,17 @@ interface WaitCondition {
  * resumes running lines. Deterministic: it acts only at the simulation's current position.
  */
 export class LabLineExecutor {
+  private readonly sim: Simulation
+  private readonly attempt: (input: Input) => string | null
   private readonly started: Mutable[] = []
   /** Unfinished lines in order, so that the cost of a step does not grow with the script's length. */
   private readonly open = new Map<number, Mutable>()
   private readonly jobs: EtcdctlJobRunner
 
   /** `attempt` applies an input now, or returns the reason it is invalid. */
-  constructor(
-    private readonly sim: Simulation,
-    private readonly attempt: (input: Input) => string | null,
-  ) {
+  constructor(sim: Simulation, attempt: (input: Input) => string | null) {
+    this.sim = sim
+    this.attempt = attempt
     this.jobs = new EtcdctlJobRunner(sim, attempt)
   }
 

@@ -46,6 +46,9 @@ export interface AppliedInput {
  * in `inputs`, with its position.
  */
 export class LabScriptRunner {
+  readonly sim: Simulation
+  private readonly each: (sim: Simulation) => void
+  private readonly until: Pos
   readonly inputs: RecordedInput[] = []
   /** One entry for each valid input given to `act`. */
   readonly applied: AppliedInput[] = []
@@ -56,11 +59,10 @@ export class LabScriptRunner {
    * `sim` is mutated, so pass a clone to keep the original. `each` is called after every step. The run stops at
    * `until`, leaving pending requests untouched.
    */
-  constructor(
-    readonly sim: Simulation,
-    private readonly each: (sim: Simulation) => void = () => undefined,
-    private readonly until: Pos = END_OF_TIME,
-  ) {
+  constructor(sim: Simulation, each: (sim: Simulation) => void = () => undefined, until: Pos = END_OF_TIME) {
+    this.sim = sim
+    this.each = each
+    this.until = until
     this.lines = new LabLineExecutor(sim, (input) => this.attempt(input))
   }
 

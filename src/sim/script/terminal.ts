@@ -60,16 +60,16 @@ interface TypedEntry {
  * otherwise they queue for the next reader, the shell or a command. Call `settle` after every simulation step.
  */
 export class SimTerminal {
+  private readonly sim: Simulation
+  private readonly first: number
   private readonly typed: TypedEntry[] = []
   private readonly lines: LabLineExecutor
   private foreground: TypedEntry | null = null
 
   /** `attempt` applies an input now, or returns the reason it is invalid. `first` is the number of the first line. */
-  constructor(
-    private readonly sim: Simulation,
-    attempt: (input: Input) => string | null,
-    private readonly first = 0,
-  ) {
+  constructor(sim: Simulation, attempt: (input: Input) => string | null, first = 0) {
+    this.sim = sim
+    this.first = first
     this.lines = new LabLineExecutor(sim, attempt)
   }
 

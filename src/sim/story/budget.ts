@@ -38,13 +38,16 @@ export class WorkBudgetExceededError extends Error {}
 
 /** Tracks the work done by untrusted runs, a story's or a link's, and enforces its limits. */
 export class WorkBudget {
+  private readonly limits: WorkLimits
   private steps = 0
   private isOver = false
   private lastDiskCheck = 0
   /** The most recently stepped simulation, and its `measureWork` at that time. */
   private last: { readonly sim: Simulation; work: number } | null = null
 
-  constructor(private readonly limits: WorkLimits = STORY_WORK_LIMITS) {}
+  constructor(limits: WorkLimits = STORY_WORK_LIMITS) {
+    this.limits = limits
+  }
 
   /** Returns the larger budget for verifying the same story. */
   static forVerification({ limits: { steps, bytes } }: WorkBudget): WorkBudget {

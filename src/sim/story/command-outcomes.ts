@@ -39,12 +39,14 @@ const REPLY_MICROS = 6_000_000
 
 /** Follows the commands of one playthrough, to find those that do not end as their author expects. */
 export class CommandOutcomes {
+  private readonly runner: LabScriptRunner
+  private readonly observer: StoryRunObserver
   private readonly commands: Command[] = []
 
-  constructor(
-    private readonly runner: LabScriptRunner,
-    private readonly observer: StoryRunObserver,
-  ) {}
+  constructor(runner: LabScriptRunner, observer: StoryRunObserver) {
+    this.runner = runner
+    this.observer = observer
+  }
 
   /** Calls `play`, and attributes whatever it starts to `source`, unless it throws. */
   track(source: ParsedStoryLine, play: () => void): void {

@@ -37,6 +37,9 @@ const NO_PAGE = { scheduledActions: [], solvedPlaceholders: new Map() }
  * `WorkBudgetExceededError`.
  */
 export class ExerciseGoalReplayer {
+  private readonly goal: GoalEvaluator
+  private readonly page: Pick<StoryOutline, 'scheduledActions' | 'solvedPlaceholders'>
+  private readonly budget
   /** Values of the page's placeholders at the moment the goal was reached. */
   facts: CaptionValues = {}
   /** The fingerprint of that moment. */
@@ -63,10 +66,13 @@ export class ExerciseGoalReplayer {
   constructor(
     recording: Recording,
     begins: Pos,
-    private readonly goal: GoalEvaluator,
-    private readonly page: Pick<StoryOutline, 'scheduledActions' | 'solvedPlaceholders'> = NO_PAGE,
-    private readonly budget = new WorkBudget(USER_RUN_LIMITS),
+    goal: GoalEvaluator,
+    page: Pick<StoryOutline, 'scheduledActions' | 'solvedPlaceholders'> = NO_PAGE,
+    budget = new WorkBudget(USER_RUN_LIMITS),
   ) {
+    this.goal = goal
+    this.page = page
+    this.budget = budget
     this.player = RecordingPlayer.start(recording)
     this.observer = new StoryRunObserver()
     this.player.runTo(begins, (sim) => {
@@ -168,14 +174,13 @@ export class ExerciseGoalReplayer {
 
 /** Verifies that a user's run contains an exercise's `after` lines, each at the end of its exact microsecond. */
 class ScheduledActionVerifier {
+  private readonly begins: SimMicros
   /** Indexes of the run's inputs that came from these lines rather than from the user. */
   readonly inputIndexes = new Set<number>()
   private open: ReturnType<typeof scheduledExerciseActions>
 
-  constructor(
-    outline: Pick<StoryOutline, 'scheduledActions'>,
-    private readonly begins: SimMicros,
-  ) {
+  constructor(outline: Pick<StoryOutline, 'scheduledActions'>, begins: SimMicros) {
+    this.begins = begins
     this.open = scheduledExerciseActions(outline)
   }
 

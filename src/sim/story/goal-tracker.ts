@@ -4,6 +4,7 @@ import type { StoryOutline } from '../../story/page/outline.ts'
 
 /** Tracks an exercise's goals, which must be reached in order. A goal is reached when it changes from false to true. */
 export class ExerciseGoalTracker {
+  private readonly outline: Pick<StoryOutline, 'goals' | 'deadEnds'>
   /**
    * The status of every goal part: true for reached goals, the current value for the next goal, and false for later
    * ones. A goal that already held when its turn came counts as false, since it has to be reached again.
@@ -17,7 +18,8 @@ export class ExerciseGoalTracker {
   private done = 0
   private armed = false
 
-  constructor(private readonly outline: Pick<StoryOutline, 'goals' | 'deadEnds'>) {
+  constructor(outline: Pick<StoryOutline, 'goals' | 'deadEnds'>) {
+    this.outline = outline
     this.goals = goalConditions(outline)
   }
 

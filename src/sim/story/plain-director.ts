@@ -26,6 +26,11 @@ export function withReadersClient(line: LabScriptLine): LabScriptLine {
 
 /** Does for a plain story (`isPlainStory`) what a demo's author does with `wait`, `fast-forward`, `spotlight` and `messages`. */
 export class PlainDirector {
+  private readonly outline: StoryOutline
+  private readonly playthrough: StoryPlaythrough
+  private readonly runner: LabScriptRunner
+  private readonly recorder: CaptionRecorder
+  private readonly budget: WorkBudget
   private readonly opening: number
   private startRevision = 1
   private readonly recognizer: ActivityRecognizer
@@ -37,12 +42,17 @@ export class PlainDirector {
   private readonly steps = new Map<number, Omit<PlainStep, 'sideView'> & { readonly from: SimMicros }>()
 
   constructor(
-    private readonly outline: StoryOutline,
-    private readonly playthrough: StoryPlaythrough,
-    private readonly runner: LabScriptRunner,
-    private readonly recorder: CaptionRecorder,
-    private readonly budget: WorkBudget,
+    outline: StoryOutline,
+    playthrough: StoryPlaythrough,
+    runner: LabScriptRunner,
+    recorder: CaptionRecorder,
+    budget: WorkBudget,
   ) {
+    this.outline = outline
+    this.playthrough = playthrough
+    this.runner = runner
+    this.recorder = recorder
+    this.budget = budget
     this.opening = findOpening(this.getScript(0), outline.setupEnd)
     this.recognizer = ActivityRecognizer.start(runner.sim.config)
   }

@@ -28,6 +28,7 @@ export interface OwnRun {
 
 /** The run of a `lab beside` block: the story's actions on a different config. */
 export class ComparisonRun {
+  private readonly options: Parameters<typeof configFromSetLines>[1] & { readonly budget: WorkBudget }
   private readonly config: ClusterConfig
   private readonly keys: readonly string[]
 
@@ -35,8 +36,9 @@ export class ComparisonRun {
   constructor(
     sets: readonly ParsedStoryLine[],
     lines: readonly ParsedStoryLine[],
-    private readonly options: Parameters<typeof configFromSetLines>[1] & { readonly budget: WorkBudget },
+    options: Parameters<typeof configFromSetLines>[1] & { readonly budget: WorkBudget },
   ) {
+    this.options = options
     const own = lines.filter(({ action }) => action.kind === 'set')
     this.keys = own.map(keyOf)
     const kept = sets.filter((set) => !this.keys.includes(keyOf(set)))

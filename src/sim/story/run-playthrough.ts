@@ -94,6 +94,9 @@ export function runStoryPlaythrough(
 
 /** Runs the items of one playthrough in order, and records its lines and captions. */
 class PlaythroughPlayer {
+  private readonly outline: StoryOutline
+  private readonly playthrough: StoryPlaythrough
+  private readonly options: PlaythroughOptions
   private readonly items: readonly PlaythroughItem[]
   private readonly setLines: readonly ParsedStoryLine[]
   private readonly sim: Simulation
@@ -125,11 +128,10 @@ class PlaythroughPlayer {
   private readonly outcomes: CommandOutcomes
   private readonly warnings: StoryErrorInfo[] = []
 
-  constructor(
-    private readonly outline: StoryOutline,
-    private readonly playthrough: StoryPlaythrough,
-    private readonly options: PlaythroughOptions,
-  ) {
+  constructor(outline: StoryOutline, playthrough: StoryPlaythrough, options: PlaythroughOptions) {
+    this.outline = outline
+    this.playthrough = playthrough
+    this.options = options
     this.items = playthrough.items
     this.waits = new WaitTracker(this.items, options.skipLine)
     this.setLines = this.items.flatMap((item) =>

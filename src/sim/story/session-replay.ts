@@ -18,6 +18,8 @@ const NOTABLE_EVENTS: ReadonlySet<string> = new Set(['crashed', 'started', 'camp
 
 /** Plays a recorded session for a story, whose lines can only choose where to stop. */
 export class SessionReplay {
+  private readonly session: RecordedSession
+  private readonly each: () => void
   readonly recording: Recording
   readonly sim: Simulation
   private readonly player: RecordingPlayer
@@ -25,10 +27,9 @@ export class SessionReplay {
   private passed = 0
 
   /** @param each Called after every step. */
-  constructor(
-    private readonly session: RecordedSession,
-    private readonly each: () => void,
-  ) {
+  constructor(session: RecordedSession, each: () => void) {
+    this.session = session
+    this.each = each
     this.recording = decodeSessionRecording(session)
     this.player = RecordingPlayer.start(this.recording)
     this.sim = this.player.sim

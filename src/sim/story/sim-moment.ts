@@ -21,11 +21,15 @@ import type { TraceIndex } from './trace-index.ts'
 
 /** A lazy view of a simulation's current state for story conditions, which are evaluated at thousands of steps. */
 export class SimMoment implements RunMoment {
-  constructor(
-    private readonly sim: Simulation,
-    private readonly traceIndex: TraceIndex,
-    readonly violations: readonly string[],
-  ) {}
+  private readonly sim: Simulation
+  private readonly traceIndex: TraceIndex
+  readonly violations: readonly string[]
+
+  constructor(sim: Simulation, traceIndex: TraceIndex, violations: readonly string[]) {
+    this.sim = sim
+    this.traceIndex = traceIndex
+    this.violations = violations
+  }
 
   get pos(): Pos {
     return this.sim.pos
@@ -135,10 +139,13 @@ const UNKNOWN_MEMBER: MemberAtMoment = {
 }
 
 class SimMemberState implements MemberAtMoment {
-  constructor(
-    private readonly sim: Simulation,
-    private readonly member: SimMember,
-  ) {}
+  private readonly sim: Simulation
+  private readonly member: SimMember
+
+  constructor(sim: Simulation, member: SimMember) {
+    this.sim = sim
+    this.member = member
+  }
 
   get name(): Name {
     return this.member.name

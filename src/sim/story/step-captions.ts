@@ -101,6 +101,7 @@ interface StepEnd extends Pick<PlayedStoryCaption, 'pos' | 'stop'> {
 
 /** Collects what a playthrough's lines say about the next caption. */
 export class CaptionRecorder {
+  private readonly sim: Simulation
   private checks: string[] = []
   private details: Pick<PlayedStoryCaption, 'begins' | 'why' | 'idle'> = {}
   private start: StepEnd = { pos: START_POS, nextEvent: 0 }
@@ -109,7 +110,9 @@ export class CaptionRecorder {
   /** The trace ID from which `play` looks for its motion. */
   private searchFrom = 0
 
-  constructor(private readonly sim: Simulation) {}
+  constructor(sim: Simulation) {
+    this.sim = sim
+  }
 
   /** The position of the previous caption. */
   get startPos(): Pos {

@@ -9,16 +9,15 @@ const MAX_LOOKAHEAD = 4
 
 /** Follows the `wait until` conditions of one playthrough, to find those that are true too early. */
 export class WaitTracker {
+  private readonly items: readonly PlaythroughItem[]
   private readonly waits: readonly { readonly index: number; readonly condition: StoryCondition }[]
   /** The last line that began while each condition was false. */
   private readonly causes = new Map<StoryCondition, ParsedStoryLine>()
   /** The step's next condition, and whether it has been false since the previous wait. */
   private next: { readonly condition: StoryCondition; wasFalse: boolean } | null = null
 
-  constructor(
-    private readonly items: readonly PlaythroughItem[],
-    skipLine: number | undefined,
-  ) {
+  constructor(items: readonly PlaythroughItem[], skipLine: number | undefined) {
+    this.items = items
     this.waits = items.flatMap((item, index) =>
       item.kind === 'line' && item.action.kind === 'wait' && item.line !== skipLine
         ? { index, condition: item.action.condition }

@@ -105,11 +105,11 @@ export function formatStoryError({ line, text }: StoryErrorInfo): string {
 
 /** Thrown while parsing or playing a story, and caught at the entry points. Any such error aborts the whole story. */
 export class StoryError extends Error {
-  constructor(
-    readonly line: number,
-    text: string,
-  ) {
+  readonly line: number
+
+  constructor(line: number, text: string) {
     super(text)
+    this.line = line
   }
 
   get info(): StoryErrorInfo {

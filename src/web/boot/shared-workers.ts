@@ -24,16 +24,17 @@ export interface ConnectionOptions {
 
 /** Behaves like a worker of the figure's own. Each of its ports gets a separate `WorkerHost` (`src/worker/main.ts`). */
 export class SharedWorkerConnection extends EventTarget implements WorkerConnection {
+  private readonly workerUrl: string
+  private readonly options: ConnectionOptions
   declare addEventListener: WorkerConnection['addEventListener']
   private readonly ports = new Map<Lane, MessagePort>()
   /** Removes the listeners outside this frame, which would keep it in memory. */
   private readonly lifetime = new AbortController()
 
-  constructor(
-    private readonly workerUrl: string,
-    private readonly options: ConnectionOptions,
-  ) {
+  constructor(workerUrl: string, options: ConnectionOptions) {
     super()
+    this.workerUrl = workerUrl
+    this.options = options
     addEventListener('pagehide', ({ persisted }) => persisted || this.lifetime.abort())
     this.getPort('runs')
     if (options.playsStory) this.getPort('stories')

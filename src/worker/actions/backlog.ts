@@ -41,6 +41,7 @@ export type ChooseSendTime = (sim: Simulation, request: MembershipRequest) => Si
  * simulates one future, and is then only read.
  */
 export class Backlog {
+  private readonly chooseSendTime: ChooseSendTime
   /** The position at which each task ran or was given up. */
   readonly positions = new Map<ActionTask, Pos>()
   /** The inputs of the last tasks, which the runner has not seen. They follow all of its own. */
@@ -54,11 +55,8 @@ export class Backlog {
   private readonly postponed = new Set<ActionTask>()
 
   /** `earlier` are the tasks of earlier actions. They leave the instant `now` to the new action and its caption. */
-  constructor(
-    earlier: readonly ActionTask[],
-    now: SimMicros,
-    private readonly chooseSendTime: ChooseSendTime,
-  ) {
+  constructor(earlier: readonly ActionTask[], now: SimMicros, chooseSendTime: ChooseSendTime) {
+    this.chooseSendTime = chooseSendTime
     for (const task of earlier) this.queue.set(task, Math.max(task.notBefore, now + 1))
   }
 

@@ -48,6 +48,9 @@ interface ActionOutcome {
  * Applies one user action to a run. The unfinished tasks of earlier actions are simulated again along with it.
  */
 export class UserAction {
+  private readonly run: SeekableRun
+  private readonly history: UndoHistory
+  private readonly chunks: Partial<WorkerChunks>
   private readonly before: RunBeforeAction
   private givenAt = START_POS
   /** The tasks that earlier actions have left. */
@@ -57,11 +60,10 @@ export class UserAction {
   /** Adds the action to the undo history once it has succeeded. Null if it has recorded nothing. */
   private commit: (() => void) | null = null
 
-  constructor(
-    private readonly run: SeekableRun,
-    private readonly history: UndoHistory,
-    private readonly chunks: Partial<WorkerChunks>,
-  ) {
+  constructor(run: SeekableRun, history: UndoHistory, chunks: Partial<WorkerChunks>) {
+    this.run = run
+    this.history = history
+    this.chunks = chunks
     this.before = { recording: run.recording, undoPoints: history.undoPoints, reach: run.reach.at }
   }
 

@@ -18,6 +18,9 @@ const KEPT_EVENTS = 16_384
  * replays a recording, matching its commands' requests to the recorded inputs. After `goLive` it creates new inputs.
  */
 export class TerminalSimulation {
+  private readonly player: RecordingPlayer
+  readonly first: number
+  readonly typedFrom: number
   /** Inputs created since `goLive`. */
   readonly newInputs: RecordedInput[] = []
   private readonly terminal: SimTerminal
@@ -28,11 +31,10 @@ export class TerminalSimulation {
    * `player` is mutated. `first` is the number of the first line, and `typedFrom` its index in the recording's typed
    * lines.
    */
-  constructor(
-    private readonly player: RecordingPlayer,
-    readonly first: number,
-    readonly typedFrom: number,
-  ) {
+  constructor(player: RecordingPlayer, first: number, typedFrom: number) {
+    this.player = player
+    this.first = first
+    this.typedFrom = typedFrom
     this.sim = player.sim
     this.terminal = new SimTerminal(this.sim, (input) => this.attempt(input), first)
   }

@@ -74,10 +74,12 @@ interface Future {
  * its lines take more work than a script may.
  */
 export class ConsoleTranscript {
+  private readonly run: SeekableRun
   private recording: Recording
   private periods: ActivePeriod[] = []
 
-  private constructor(private readonly run: SeekableRun) {
+  private constructor(run: SeekableRun) {
+    this.run = run
     this.recording = run.recording
   }
 

@@ -23,6 +23,7 @@ const MAX_BATCHED_EVENTS = 500
  * step twice, so the run may seek back and forth underneath it.
  */
 export class SimFrameBuilder {
+  private readonly storage: StorageRecorder | null
   private writtenPos: Pos
   private world: World
   private traced: number
@@ -42,12 +43,8 @@ export class SimFrameBuilder {
   private readonly epoch: number
   private readonly run: SeekableRun
 
-  constructor(
-    epoch: number,
-    run: SeekableRun,
-    world: World,
-    private readonly storage: StorageRecorder | null = null,
-  ) {
+  constructor(epoch: number, run: SeekableRun, world: World, storage: StorageRecorder | null = null) {
+    this.storage = storage
     this.epoch = epoch
     this.run = run
     this.world = world

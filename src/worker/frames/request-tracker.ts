@@ -44,11 +44,14 @@ type Fact = { readonly id: number } & (
  * Invariant: each list is sorted by trace ID, so a fork only truncates it.
  */
 export class RequestTracker {
+  readonly commits
   /** By request number. The records are immutable, so that clones share them. */
   private records = new Map<number, readonly Fact[]>()
   private acknowledged: AcknowledgedWrite[] = []
 
-  constructor(readonly commits = new CommitHistory()) {}
+  constructor(commits = new CommitHistory()) {
+    this.commits = commits
+  }
 
   /** Records how far requests have got. That is all that `entryOf` and `outcomeOf` need. */
   observe(event: TraceEvent, sim: Simulation): void {

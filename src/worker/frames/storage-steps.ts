@@ -23,6 +23,8 @@ const RECENT_MICROS: SimMicros = 1_000_000
  * position, and not on where recording began.
  */
 export class StorageRecorder {
+  private readonly run: SeekableRun
+  readonly opened: OpenedMember
   /**
    * The steps of the last simulated second up to the run's position at construction, oldest first, so that transitions
    * under way can be drawn after a seek. The first is the state at the start of that second. Empty if there is no such member.
@@ -32,10 +34,9 @@ export class StorageRecorder {
   private view: StorageView | undefined
   private fingerprint: readonly unknown[] = []
 
-  constructor(
-    private readonly run: SeekableRun,
-    readonly opened: OpenedMember,
-  ) {
+  constructor(run: SeekableRun, opened: OpenedMember) {
+    this.run = run
+    this.opened = opened
     const { pos } = run.sim
     const player = run.player.clone()
     player.seek(pos.at > RECENT_MICROS ? { at: pos.at - RECENT_MICROS, seq: 0 } : START_POS)

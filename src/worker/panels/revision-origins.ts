@@ -6,8 +6,12 @@ import { partitionPoint } from '../../base/partition-point.ts'
  * 0).
  */
 export class RevisionToEntryLookup {
+  private readonly origins: readonly RevisionSourceEntry[]
+
   /** `origins` must be sorted by revision. */
-  constructor(private readonly origins: readonly RevisionSourceEntry[]) {}
+  constructor(origins: readonly RevisionSourceEntry[]) {
+    this.origins = origins
+  }
 
   entryFor(revision: number): { readonly index: number; readonly term: number } {
     const { origins } = this

@@ -28,6 +28,7 @@ const QUEUED_MS = 1500
  * their name says ms.
  */
 export class Rehearsal {
+  readonly sim: Simulation
   inputs: readonly RecordedInput[] = []
   /** Inputs that were left out because a request before them failed. A later action may still make it succeed. */
   unsent: readonly Input[] = []
@@ -39,10 +40,8 @@ export class Rehearsal {
   private stepStart: number
 
   /** Takes ownership of `sim`. The first step begins at `since`. */
-  constructor(
-    readonly sim: Simulation,
-    since: SimMicros = sim.pos.at,
-  ) {
+  constructor(sim: Simulation, since: SimMicros = sim.pos.at) {
+    this.sim = sim
     this.stepStart = since
   }
 

@@ -23,6 +23,8 @@ interface ReadAheadGoal {
  * too many batches to handle, and at the end of a live run.
  */
 export class ReadAhead {
+  private readonly post: (batch: SimFrameBatch) => void
+  private readonly defer: (callback: () => void) => void
   private source: { readonly run: SeekableRun; readonly frames: SimFrameBuilder } | null = null
   private goal: ReadAheadGoal | null = null
   /** Whether it has reached the end of a live run, and waits for that to grow. */
@@ -32,10 +34,10 @@ export class ReadAhead {
   private sliceSteps = FIRST_SLICE_STEPS
 
   /** `defer` schedules a callback to run after pending messages have been handled. */
-  constructor(
-    private readonly post: (batch: SimFrameBatch) => void,
-    private readonly defer: (callback: () => void) => void,
-  ) {}
+  constructor(post: (batch: SimFrameBatch) => void, defer: (callback: () => void) => void) {
+    this.post = post
+    this.defer = defer
+  }
 
   /** Cancels the outdated goal. The next one continues from the run's current position. */
   reset(run: SeekableRun, frames: SimFrameBuilder): void {

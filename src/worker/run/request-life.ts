@@ -19,6 +19,7 @@ interface RequestEntry extends TermAndIndex {
  * - The leader's first crash and its truncations of the entry.
  */
 export class RequestLife {
+  readonly request: number
   /** The events so far, in trace order. */
   readonly events: TraceEvent[] = []
   /** Null for a read, and until a leader appends the request. */
@@ -30,7 +31,9 @@ export class RequestLife {
   private readonly reached = new Set<string>()
   private isDone = false
 
-  constructor(readonly request: number) {}
+  constructor(request: number) {
+    this.request = request
+  }
 
   /** Call this with every event in trace order, starting no later than the request's `client-sent`. */
   observe(event: TraceEvent): void {

@@ -28,14 +28,16 @@ export interface FoundViolation {
 
 /** The activity recognizer and the checkers, after they have seen every step up to `pos`. A checkpoint is a clone of this. */
 export class RunObservers {
+  readonly recognizer: ActivityRecognizer
+  readonly checkers: InvariantCheckerSet
   pos: Pos = START_POS
   /** Number of trace events processed. */
   traced = 0
 
-  private constructor(
-    readonly recognizer: ActivityRecognizer,
-    readonly checkers: InvariantCheckerSet,
-  ) {}
+  private constructor(recognizer: ActivityRecognizer, checkers: InvariantCheckerSet) {
+    this.recognizer = recognizer
+    this.checkers = checkers
+  }
 
   static start(recording: Recording, invariants: readonly InvariantDefinition[]): RunObservers {
     return new RunObservers(ActivityRecognizer.start(recording.config), InvariantCheckerSet.of(invariants))

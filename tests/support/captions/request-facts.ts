@@ -189,6 +189,7 @@ interface VoterConfig {
 
 /** The cluster and one request after an event, rebuilt from the trace alone. */
 class ReplayedState {
+  private readonly request: number
   readonly members = new Map<string, { status: MemberView['status']; leads: boolean; lead: string | null }>()
   readonly slowDisks = new Set<string>()
   /** The leaders that have committed an entry since their election. */
@@ -216,7 +217,9 @@ class ReplayedState {
   private groups: readonly (readonly string[])[] = []
   private readonly cuts = new Set<string>()
 
-  constructor(private readonly request: number) {}
+  constructor(request: number) {
+    this.request = request
+  }
 
   observe(event: TraceEvent): void {
     const member = 'member' in event ? this.members.get(event.member ?? '') : undefined

@@ -123,6 +123,8 @@ const ABSENT_MEMBER: ObservedMemberState = {
 
 /** Observes a run from its first step, and records the history that the simulation itself does not keep. */
 export class ClaimEvidenceRecorder implements ClaimCheckEvidence {
+  sim: Simulation
+  private readonly ending: ClaimCheckEvidence | null
   readonly committed = new CommittedLog()
   everCommitted = 0
   private readonly members = new Map<Name, ObservedMemberState>()
@@ -148,10 +150,9 @@ export class ClaimEvidenceRecorder implements ClaimCheckEvidence {
   private traced = 0
 
   /** `ending` is an observer that has already watched the same run to its end. */
-  constructor(
-    public sim: Simulation,
-    private readonly ending: ClaimCheckEvidence | null = null,
-  ) {
+  constructor(sim: Simulation, ending: ClaimCheckEvidence | null = null) {
+    this.sim = sim
+    this.ending = ending
     for (const { name } of sim.members) this.snapshotMember(name)
   }
 

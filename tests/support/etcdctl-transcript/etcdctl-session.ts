@@ -40,10 +40,12 @@ const SEED = 1
 
 /** A simulated cluster that runs the cases of a captured session in order. */
 export class EtcdctlTranscriptRunner {
+  private readonly sim: Simulation
   private readonly jobs: EtcdctlJobRunner
   private jobId = 0
 
-  private constructor(private readonly sim: Simulation) {
+  private constructor(sim: Simulation) {
+    this.sim = sim
     this.jobs = new EtcdctlJobRunner(sim, (input) => {
       const error = inputErrorMessage(sim, input)
       if (error === null) sim.apply(input)

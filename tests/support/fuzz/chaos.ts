@@ -57,15 +57,18 @@ const MS: SimMicros = 1000
 
 /** Generates random faults and client requests from a seed. Inspects the simulation only to produce valid inputs. */
 export class ChaosGenerator {
+  private readonly rng: Rng
+  private readonly weights: ChaosWeights
+  /** Longest delay between two inputs. */
+  private readonly maxGap: SimMicros
   private written = 0
   private introduced = 0
 
-  constructor(
-    private readonly rng: Rng,
-    private readonly weights: ChaosWeights,
-    /** Longest delay between two inputs. */
-    private readonly maxGap: SimMicros,
-  ) {}
+  constructor(rng: Rng, weights: ChaosWeights, maxGap: SimMicros) {
+    this.rng = rng
+    this.weights = weights
+    this.maxGap = maxGap
+  }
 
   nextGap(): SimMicros {
     return this.rng.between(MS, this.maxGap)

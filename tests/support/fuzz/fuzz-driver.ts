@@ -7,14 +7,16 @@ import type { FuzzAttackStep } from './attacks.ts'
 
 /** Steps a simulation under the checkers, counting and recording the inputs applied to it. */
 export class FuzzDriver {
+  readonly sim: Simulation
+  /** Called after each step and each input. */
+  private readonly observe: (sim: Simulation) => void
   readonly inputs: RecordedInput[] = []
   readonly faults: Record<string, number> = {}
 
-  constructor(
-    readonly sim: Simulation,
-    /** Called after each step and each input. */
-    private readonly observe: (sim: Simulation) => void,
-  ) {}
+  constructor(sim: Simulation, observe: (sim: Simulation) => void) {
+    this.sim = sim
+    this.observe = observe
+  }
 
   runTo(at: SimMicros): void {
     const { sim, observe } = this

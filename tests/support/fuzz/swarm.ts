@@ -104,12 +104,14 @@ export function drawSwarmConfig(rng: Rng): ClusterConfig {
 
 /** Generates the inputs of one seed from its own mix of `MOVES` and of the actions of `ChaosGenerator`. */
 export class SwarmGenerator {
+  private readonly rng: Rng
   /** Each move is listed as often as its weight. */
   private readonly moves: readonly Move[]
   private readonly maxGap: SimMicros
   private serial = 0
 
-  constructor(private readonly rng: Rng) {
+  constructor(rng: Rng) {
+    this.rng = rng
     const rarity = rng.pick([2, 4, 8])
     const drawFactor = (oneIn: number): number => (rng.chance(1, oneIn) ? rng.pick([1, 1, 3]) : 0)
     // No run may be left without requests or repairs.

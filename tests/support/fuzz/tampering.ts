@@ -15,9 +15,12 @@ const KINDS = ['wipe', 'restore-dir', 'fsync-lies'] as const
  * member and re-add it with an empty disk before restarting it. No invariant may be violated.
  */
 export class DiskTamperer {
+  private readonly rng: Rng
   private victim: { readonly name: Name; readonly kind: (typeof KINDS)[number] } | null = null
 
-  constructor(private readonly rng: Rng) {}
+  constructor(rng: Rng) {
+    this.rng = rng
+  }
 
   /** Returns the next input, or null if there is nothing to do yet. */
   next(sim: Simulation): Input | null {

@@ -64,6 +64,7 @@ let openedTabs = 0
  * `PAUSE_MS` have passed, so a test can assert at once, and every run sees the same states.
  */
 class Tab {
+  private readonly options: PageOptions
   window!: PageWindow
   /** The pointer and the keyboard, from user-event. */
   user!: UserEvent
@@ -86,10 +87,8 @@ class Tab {
   private closeWindow = (): Promise<void> => Promise.resolve()
   private isReloading = false
 
-  constructor(
-    url: string,
-    private readonly options: PageOptions,
-  ) {
+  constructor(url: string, options: PageOptions) {
+    this.options = options
     const fireHashChange = () => this.window.dispatchEvent(new this.window.Event('hashchange'))
     this.history = new TabHistory(url, () => this.clock.setTimeout(fireHashChange, 0))
     this.localStorage = options.localStorage ?? new Storage()

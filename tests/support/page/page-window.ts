@@ -145,7 +145,11 @@ function createTimers(clock: Clock) {
 /** Nothing is laid out, so every element that the page measures is as large as a stage. */
 function createResizeObserver(contentRect: { width: number; height: number }) {
   return class {
-    constructor(private readonly callback: (entries: readonly object[]) => void) {}
+    private readonly callback: (entries: readonly object[]) => void
+
+    constructor(callback: (entries: readonly object[]) => void) {
+      this.callback = callback
+    }
     observe(target: Element): void {
       queueMicrotask(() => this.callback([{ target, contentRect }]))
     }

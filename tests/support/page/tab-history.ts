@@ -8,15 +8,14 @@ interface Entry {
  * them: `pushState` fires `hashchange`, and a new hash inherits the previous entry's state.
  */
 export class TabHistory {
+  private readonly onHashChange: () => void
   readonly location: URL
   readonly written: string[] = []
   private entries: Entry[]
   private index = 0
 
-  constructor(
-    url: string,
-    private readonly onHashChange: () => void,
-  ) {
+  constructor(url: string, onHashChange: () => void) {
+    this.onHashChange = onHashChange
     this.location = new URL(url)
     this.entries = [{ url, state: null }]
   }

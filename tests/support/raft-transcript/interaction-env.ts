@@ -78,6 +78,7 @@ export function raftStepErrorText(result: StepResult): RaftErrorText {
  * message queue that only directives drain.
  */
 export class InteractionEnv {
+  private readonly maxSteps
   readonly output = new DirectiveOutputBuffer()
   readonly nodes: TranscriptNode[] = []
   private messages: Message[] = []
@@ -87,7 +88,9 @@ export class InteractionEnv {
    */
   private steps = 0
 
-  constructor(private readonly maxSteps = MAX_STEPS) {}
+  constructor(maxSteps = MAX_STEPS) {
+    this.maxSteps = maxSteps
+  }
 
   /** Resets the step limit. Call it before each directive. */
   begin(): void {

@@ -73,6 +73,9 @@ export type ExplanationListener = (
 ) => void
 
 class ExplanationVerifier {
+  private readonly recording: Recording
+  private readonly end: SimMicros
+  private readonly listener: ExplanationListener
   private readonly run: SeekableRun
   private readonly observer: ClaimEvidenceRecorder
   private readonly cards = new Map<number, string>()
@@ -83,11 +86,10 @@ class ExplanationVerifier {
   private claims = 0
   private readonly falseClaims: FalseClaim[] = []
 
-  constructor(
-    private readonly recording: Recording,
-    private readonly end: SimMicros,
-    private readonly listener: ExplanationListener,
-  ) {
+  constructor(recording: Recording, end: SimMicros, listener: ExplanationListener) {
+    this.recording = recording
+    this.end = end
+    this.listener = listener
     this.rng = Rng.fromSeed(recording.seed).fork('notices')
     this.run = new SeekableRun(recording, [])
     const ending = new ClaimEvidenceRecorder(this.run.sim)

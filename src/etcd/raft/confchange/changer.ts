@@ -26,10 +26,13 @@ interface Draft {
  * result. A new member's probing starts at `lastIndex`, so the leader soon finds out if it needs a snapshot.
  */
 export class Changer {
-  constructor(
-    private readonly tracker: ProgressTracker,
-    private readonly lastIndex: number,
-  ) {}
+  private readonly tracker: ProgressTracker
+  private readonly lastIndex: number
+
+  constructor(tracker: ProgressTracker, lastIndex: number) {
+    this.tracker = tracker
+    this.lastIndex = lastIndex
+  }
 
   /** Enters joint consensus: the current voters become the outgoing set, and the changes apply to the incoming set. */
   enterJoint(autoLeave: boolean, changes: readonly ConfChangeSingle[]): Result<ConfigChangeResult> {

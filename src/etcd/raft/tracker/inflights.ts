@@ -8,16 +8,18 @@ interface Inflight {
 
 /** A sliding window of the unacknowledged MsgApp messages to one follower, limited by count and bytes. */
 export class Inflights {
+  readonly size: number
+  /** Limit on the total bytes in flight. 0 means no limit. */
+  readonly maxBytes: number
   private buffer: Inflight[] = []
   /** Position of the oldest message in `buffer`. Earlier slots are already freed. */
   private start = 0
   private bytes = 0
 
-  constructor(
-    readonly size: number,
-    /** Limit on the total bytes in flight. 0 means no limit. */
-    readonly maxBytes: number,
-  ) {}
+  constructor(size: number, maxBytes: number) {
+    this.size = size
+    this.maxBytes = maxBytes
+  }
 
   clone(): Inflights {
     const copy = new Inflights(this.size, this.maxBytes)

@@ -19,17 +19,20 @@ export interface VoteTally {
 
 /** Tracks the active configuration, each member's replication progress and the votes in the current campaign. */
 export class ProgressTracker {
+  readonly maxInflight: number
+  readonly maxInflightBytes: number
+  /** False if the 'majority-quorum' safety rule is disabled. */
+  readonly majorityRule: boolean
   config: TrackerConfig = EMPTY_TRACKER_CONFIG
   progress: ProgressMap = new Map()
   /** Votes in the current campaign, in order of arrival. */
   votes = new Map<Id64, boolean>()
 
-  constructor(
-    readonly maxInflight: number,
-    readonly maxInflightBytes: number,
-    /** False if the 'majority-quorum' safety rule is disabled. */
-    readonly majorityRule: boolean,
-  ) {}
+  constructor(maxInflight: number, maxInflightBytes: number, majorityRule: boolean) {
+    this.maxInflight = maxInflight
+    this.maxInflightBytes = maxInflightBytes
+    this.majorityRule = majorityRule
+  }
 
   clone(): ProgressTracker {
     const copy = new ProgressTracker(this.maxInflight, this.maxInflightBytes, this.majorityRule)

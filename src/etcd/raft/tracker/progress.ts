@@ -32,6 +32,9 @@ export function formatRaftProgress(pr: RaftProgressInfo): string {
  * Invariant: match < next. Everything up to `match` is acknowledged, and `next` is the first index to send.
  */
 export class Progress {
+  next: number
+  readonly inflights: Inflights
+  isLearner: boolean
   state: ProgressState = 'StateProbe'
   match = 0
   /** Index of the snapshot in flight, or 0 if there is none. */
@@ -48,11 +51,11 @@ export class Progress {
   /** The highest commit index sent to the follower since `next` last decreased. */
   private sentCommitIndex = 0
 
-  constructor(
-    public next: number,
-    readonly inflights: Inflights,
-    public isLearner: boolean,
-  ) {}
+  constructor(next: number, inflights: Inflights, isLearner: boolean) {
+    this.next = next
+    this.inflights = inflights
+    this.isLearner = isLearner
+  }
 
   clone(): Progress {
     const copy = new Progress(this.next, this.inflights.clone(), this.isLearner)

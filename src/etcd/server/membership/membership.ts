@@ -21,11 +21,13 @@ export interface MemberChange {
  */
 export class Membership {
   static readonly EMPTY = new Membership(new Map(), new Set())
+  private readonly byId: ReadonlyMap<Id64, Member>
+  private readonly tombstones: ReadonlySet<Id64>
 
-  private constructor(
-    private readonly byId: ReadonlyMap<Id64, Member>,
-    private readonly tombstones: ReadonlySet<Id64>,
-  ) {}
+  private constructor(byId: ReadonlyMap<Id64, Member>, tombstones: ReadonlySet<Id64>) {
+    this.byId = byId
+    this.tombstones = tombstones
+  }
 
   static of(members: readonly Member[], removed: readonly Id64[]): Membership {
     return new Membership(new Map(members.map((member) => [member.id, member])), new Set(removed))

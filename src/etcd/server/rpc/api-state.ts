@@ -32,6 +32,7 @@ export interface PendingLeaderForward {
  * The state behind a member's client API other than the key space: leases, alarms, auth, watches and queued requests.
  */
 export class ClientApiState {
+  private electionMs: number
   lessor: Lessor
   alarms: ActiveAlarms = []
   auth: AuthStore = EMPTY_AUTH_STORE
@@ -55,7 +56,8 @@ export class ClientApiState {
   /** By request, when a keep-alive's leadership check times out. It may include checks that have ended. */
   leadershipCheckDeadlines: ReadonlyMap<number, SimMicros> = new Map()
 
-  constructor(private electionMs: number) {
+  constructor(electionMs: number) {
+    this.electionMs = electionMs
     this.lessor = new Lessor(getMinLeaseTtl(electionMs))
   }
 

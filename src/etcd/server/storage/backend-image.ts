@@ -12,10 +12,13 @@ import { type BackendClusterMetadata, readBackendClusterMetadata } from './clust
 
 /** The contents of the `db` file after one commit. `consistentIndex` is the last log entry that it includes. */
 export class BackendImage implements LazyDbFileContent {
-  constructor(
-    readonly db: BoltDb,
-    readonly consistentIndex: number,
-  ) {}
+  readonly db: BoltDb
+  readonly consistentIndex: number
+
+  constructor(db: BoltDb, consistentIndex: number) {
+    this.db = db
+    this.consistentIndex = consistentIndex
+  }
 
   get length(): number {
     return this.db.length

@@ -24,6 +24,11 @@ export const BACKEND_BATCH_INTERVAL_MICROS: SimMicros = 100_000
  * DIFF(etcd): there is no commit after 10,000 changes, and a forced commit takes no time.
  */
 export class Backend {
+  private readonly disk: Disk
+  /** The db as of the last commit. */
+  private db: BoltDb
+  /** The time from which batch intervals are counted. */
+  private readonly startedAt: SimMicros
   /** Index of the last entry that changed the backend. */
   consistentIndex = 0
   /** True if something has changed since the last commit began. */
@@ -34,14 +39,10 @@ export class Backend {
   /** True if a commit has added leaves to the `key` bucket, and no event has reported that yet. */
   private hasSplit = false
 
-  constructor(
-    private readonly disk: Disk,
-    /** The db as of the last commit. */
-    private db: BoltDb,
-    committed: CommittedBackendState,
-    /** The time from which batch intervals are counted. */
-    private readonly startedAt: SimMicros,
-  ) {
+  constructor(disk: Disk, db: BoltDb, committed: CommittedBackendState, startedAt: SimMicros) {
+    this.disk = disk
+    this.db = db
+    this.startedAt = startedAt
     this.committed = committed
   }
 

@@ -46,6 +46,9 @@ export function summarizeAssignmentAttempt(
 
 /** Evaluates the goals and also records the impact on clients along the way. */
 class ImpactCounter implements GoalEvaluator {
+  private readonly goals: ExerciseGoalTracker
+  private readonly begins: SimMicros
+  private readonly service: AssignmentSolutionSummary['service']
   readonly outages: { readonly from: SimMicros; to: SimMicros | null }[] = []
   failed = 0
   lost = 0
@@ -53,11 +56,11 @@ class ImpactCounter implements GoalEvaluator {
   private acknowledged: TraceEventOf<'client-done'>[] = []
   private seen: number | null = null
 
-  constructor(
-    private readonly goals: ExerciseGoalTracker,
-    private readonly begins: SimMicros,
-    private readonly service: AssignmentSolutionSummary['service'],
-  ) {}
+  constructor(goals: ExerciseGoalTracker, begins: SimMicros, service: AssignmentSolutionSummary['service']) {
+    this.goals = goals
+    this.begins = begins
+    this.service = service
+  }
 
   get areReached(): boolean {
     return this.goals.areReached

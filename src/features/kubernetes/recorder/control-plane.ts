@@ -28,6 +28,8 @@ export interface CommandResult {
  * credentials are generated for this one run. docs/kubernetes.md does the same by hand.
  */
 export class ControlPlane {
+  private readonly programs: string
+  private readonly endpoints: readonly string[]
   private readonly folder = mkdtempSync(join(tmpdir(), 'etcdscope-kubernetes-'))
   private readonly running = new Map<Component, ChildProcess>()
   private port = 0
@@ -36,10 +38,10 @@ export class ControlPlane {
    * @param programs The folder with the Kubernetes binaries.
    * @param endpoints `host:port` of each etcd member.
    */
-  constructor(
-    private readonly programs: string,
-    private readonly endpoints: readonly string[],
-  ) {}
+  constructor(programs: string, endpoints: readonly string[]) {
+    this.programs = programs
+    this.endpoints = endpoints
+  }
 
   /** Resolves once Pods can be scheduled. The caller must call `close`, also if this rejects. */
   async start(): Promise<void> {

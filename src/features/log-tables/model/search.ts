@@ -60,6 +60,9 @@ interface Election {
 }
 
 class HistorySearch {
+  private readonly table: LogTable
+  private readonly tree: LogTree
+  private readonly pass: Pass
   private work = 0
   /** False once a limit or an imprecise node may have hidden a history. */
   private isComplete: boolean
@@ -70,11 +73,10 @@ class HistorySearch {
   /** For each period, the logs that exist by its end and that are still needed afterward. */
   private readonly needed: readonly (readonly LogNode[])[]
 
-  constructor(
-    private readonly table: LogTable,
-    private readonly tree: LogTree,
-    private readonly pass: Pass,
-  ) {
+  constructor(table: LogTable, tree: LogTree, pass: Pass) {
+    this.table = table
+    this.tree = tree
+    this.pass = pass
     const { periods, targets } = tree
     this.isComplete = pass.hasTransients
     this.seen = periods.map(() => [])

@@ -78,6 +78,8 @@ interface OpenCall {
  * run in a microtask, never within a simulation step, so they may call any method.
  */
 export class LiveCluster {
+  private readonly now: () => number
+  private readonly limits
   /** Read-only: change it only through this class. */
   readonly sim: Simulation
   /** The number of calls that were refused on admission or by a limit. They are not inputs, because a client may retry thousands of times. */
@@ -100,9 +102,11 @@ export class LiveCluster {
   constructor(
     seed: number,
     config: ClusterConfig,
-    private readonly now: () => number = () => performance.now(),
-    private readonly limits = LIVE_LIMITS,
+    now: () => number = () => performance.now(),
+    limits = LIVE_LIMITS,
   ) {
+    this.now = now
+    this.limits = limits
     this.sim = Simulation.create(seed, config)
     this.lines = new LabLineExecutor(this.sim, (input) => this.attempt(input))
     this.origin = now()

@@ -39,6 +39,7 @@ const JUMP_MILLIS = 3000
  * pacing, and then skips ahead to catch up. It stops following when the user pauses, rewinds or chooses a speed.
  */
 export class LiveFollower {
+  private readonly session: Session
   /** The run is known up to the end of this instant. */
   until: SimMicros = 0
   private now: SimMicros = 0
@@ -55,7 +56,8 @@ export class LiveFollower {
   /** Set if the worker failed to catch up. Only the user tries again. */
   private isStuck = false
 
-  constructor(private readonly session: Session) {
+  constructor(session: Session) {
+    this.session = session
     setInterval(() => this.update(), UPDATE_MILLIS)
     // New frames may hold a milestone, at which the playhead must stop before it moves again.
     session.store.subscribe(({ run }, before) => run.activities !== before.run.activities && this.update())

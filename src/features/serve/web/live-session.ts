@@ -32,6 +32,7 @@ export function followLiveSession(session: Session): void {
 
 /** Feeds the socket's inputs to the worker, and sends the user's actions the other way. */
 class LiveSession implements LiveRunSource, LiveSocketListener {
+  private readonly session: Session
   private readonly socket: LiveSocket
   private readonly follower: LiveFollower
   private readonly console = new LiveConsole()
@@ -40,10 +41,8 @@ class LiveSession implements LiveRunSource, LiveSocketListener {
   /** The extensions that wait for the worker to start, or null once it has. */
   private early: Extension[] | null = []
 
-  constructor(
-    private readonly session: Session,
-    token: string,
-  ) {
+  constructor(session: Session, token: string) {
+    this.session = session
     this.socket = new LiveSocket(token, this)
     this.follower = new LiveFollower(session)
   }
@@ -227,6 +226,8 @@ interface LiveSocketListener {
 
 /** The page's connection to `etcdscope serve`, always on the page's own origin. */
 class LiveSocket {
+  private readonly token: string
+  private readonly listener: LiveSocketListener
   private socket: WebSocket | null = null
   private received = 0
   private hasOpened = false
@@ -234,10 +235,10 @@ class LiveSocket {
   private lastId = 0
   private readonly pending = new Map<number, (outcome: ActionOutcome | null) => void>()
 
-  constructor(
-    private readonly token: string,
-    private readonly listener: LiveSocketListener,
-  ) {}
+  constructor(token: string, listener: LiveSocketListener) {
+    this.token = token
+    this.listener = listener
+  }
 
   connect(): void {
     if (this.token === '') return this.listener.onEnd('noToken')

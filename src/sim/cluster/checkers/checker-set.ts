@@ -13,12 +13,20 @@ const NONE: readonly ExplainedViolation[] = []
 
 /** A set of invariant checkers for one run. Each checker receives only the event kinds it subscribes to. */
 export class InvariantCheckerSet {
+  private readonly checkers: readonly InvariantChecker[]
+  /** For each event kind, the indexes of the checkers that subscribe to it. */
+  private readonly subscribers: ReadonlyMap<TraceEventKind, readonly number[]>
+  private readonly causes
+
   private constructor(
-    private readonly checkers: readonly InvariantChecker[],
-    /** For each event kind, the indexes of the checkers that subscribe to it. */
-    private readonly subscribers: ReadonlyMap<TraceEventKind, readonly number[]>,
-    private readonly causes = new ViolationCauseFinder(),
-  ) {}
+    checkers: readonly InvariantChecker[],
+    subscribers: ReadonlyMap<TraceEventKind, readonly number[]>,
+    causes = new ViolationCauseFinder(),
+  ) {
+    this.checkers = checkers
+    this.subscribers = subscribers
+    this.causes = causes
+  }
 
   static of(kinds: readonly InvariantDefinition[]): InvariantCheckerSet {
     const subscribers = new Map<TraceEventKind, readonly number[]>()

@@ -7,6 +7,9 @@ const KEPT_EVENTS = 4096
 
 /** Runs all invariant checkers on a simulation as it advances. Records only the first violation of each invariant. */
 export class InvariantMonitor {
+  private readonly evictTrace: boolean
+  /** Also receives every event, before it is evicted. */
+  private readonly history: { observe(events: readonly TraceEvent[], sim: Simulation): void } | null
   readonly violations: ExplainedViolation[] = []
   readonly checkers = InvariantCheckerSet.of(INVARIANT_CHECKERS)
   private seen: number
@@ -14,10 +17,11 @@ export class InvariantMonitor {
   /** Set `evictTrace` to drop old trace events, for runs that never look back. */
   constructor(
     sim: Simulation,
-    private readonly evictTrace = false,
-    /** Also receives every event, before it is evicted. */
-    private readonly history: { observe(events: readonly TraceEvent[], sim: Simulation): void } | null = null,
+    evictTrace = false,
+    history: { observe(events: readonly TraceEvent[], sim: Simulation): void } | null = null,
   ) {
+    this.evictTrace = evictTrace
+    this.history = history
     this.seen = sim.trace.firstRetainedId
   }
 

@@ -22,11 +22,13 @@ interface CommandQueueDeps {
  * worker. Follow-ups also run one at a time, and ahead of the waiting commands, so each command starts from a settled state.
  */
 export class CommandQueue {
+  private readonly deps: CommandQueueDeps
   readonly actor: CommandActor
   private readonly followUps = new Set<() => Promise<void> | void>()
   private isStopped = false
 
-  constructor(private readonly deps: CommandQueueDeps) {
+  constructor(deps: CommandQueueDeps) {
+    this.deps = deps
     this.actor = createActor(
       commandMachine.provide({
         guards: { isUnsettled: ({ context }) => this.isUnsettled(context.waiting) },

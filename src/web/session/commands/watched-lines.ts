@@ -17,9 +17,12 @@ interface WatchedLine {
 
 /** Plays lines of script on the stage. A paused run pauses again after the last, unless a later command has played or paused. */
 export class WatchedLines {
+  private readonly parts: SessionParts
   private readonly playing = new Set<WatchedLine>()
 
-  constructor(private readonly parts: SessionParts) {}
+  constructor(parts: SessionParts) {
+    this.parts = parts
+  }
 
   /** The time by which the lines that the worker does not know of have ended. */
   get waitsUntil(): SimMicros {

@@ -49,6 +49,12 @@ export interface PlaybackDirection {
  * `WorkerRunManager`.
  */
 export class FramePlayer {
+  protected readonly store: StoreApi<AppState>
+  private readonly modes: UiModesActor
+  /** The playhead advances only while this is idle. */
+  protected readonly commands: CommandQueue
+  /** Called when the playhead reaches the maximum run length, or the time at which the run's memory is full. */
+  private readonly onRunEnd: (why: 'run-ends' | 'memory-full') => void
   protected readonly head = new Playhead()
   private readonly ahead: SimulationLookAhead
   private lastFrameMs: number | null = null
@@ -65,14 +71,16 @@ export class FramePlayer {
   private stalledMs: number | null = null
 
   constructor(
-    protected readonly store: StoreApi<AppState>,
-    private readonly modes: UiModesActor,
+    store: StoreApi<AppState>,
+    modes: UiModesActor,
     client: WorkerClient,
-    /** The playhead advances only while this is idle. */
-    protected readonly commands: CommandQueue,
-    /** Called when the playhead reaches the maximum run length, or the time at which the run's memory is full. */
-    private readonly onRunEnd: (why: 'run-ends' | 'memory-full') => void,
+    commands: CommandQueue,
+    onRunEnd: (why: 'run-ends' | 'memory-full') => void,
   ) {
+    this.store = store
+    this.modes = modes
+    this.commands = commands
+    this.onRunEnd = onRunEnd
     this.ahead = new SimulationLookAhead((request) => client.simulateAhead(request))
   }
 

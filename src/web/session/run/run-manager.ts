@@ -54,6 +54,10 @@ export interface LiveRunSource {
 
 /** Manages the run in the worker: opens it, and sends the requests of the command whose turn it is. */
 export class WorkerRunManager {
+  private readonly client: WorkerClient
+  private readonly spawn: () => Promise<WorkerConnection>
+  private readonly store: StoreApi<AppState>
+  private readonly notices: NoticePublisher
   /** The owner of the run, once a live run has been opened. */
   source: LiveRunSource | null = null
   private opening: Promise<void> = Promise.resolve()
@@ -61,11 +65,16 @@ export class WorkerRunManager {
   private openedMember: OpenedMember | null = null
 
   constructor(
-    private readonly client: WorkerClient,
-    private readonly spawn: () => Promise<WorkerConnection>,
-    private readonly store: StoreApi<AppState>,
-    private readonly notices: NoticePublisher,
-  ) {}
+    client: WorkerClient,
+    spawn: () => Promise<WorkerConnection>,
+    store: StoreApi<AppState>,
+    notices: NoticePublisher,
+  ) {
+    this.client = client
+    this.spawn = spawn
+    this.store = store
+    this.notices = notices
+  }
 
   /** Starts a worker and loads a recording. The store's `status` reports success or failure. */
   open(recording: unknown, at: Pos | null, options?: LoadRecordingOptions): Promise<void> {

@@ -16,14 +16,12 @@ const IDLE_SPEED = 0.1
 
 /** Plays the second of two side-by-side runs. It has no pace of its own, and follows the main run in simulated time. */
 export class SideFramePlayer extends FramePlayer {
-  constructor(
-    store: StoreApi<AppState>,
-    client: WorkerClient,
-    commands: CommandQueue,
-    private readonly main: Session,
-  ) {
+  private readonly main: Session
+
+  constructor(store: StoreApi<AppState>, client: WorkerClient, commands: CommandQueue, main: Session) {
     // Only the main run ends playback.
     super(store, main.modes, client, commands, () => undefined)
+    this.main = main
   }
 
   override clock(): PlayheadClock {

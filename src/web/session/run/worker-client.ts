@@ -21,11 +21,13 @@ export interface WorkerListener {
 
 /** A request client that owns an instance of `src/worker/main.ts`, and also reports its frames and crashes. */
 export class WorkerClient extends RequestClient<WorkerRequests, UserError> {
+  private readonly listener: WorkerListener
   private worker: WorkerConnection | null = null
   private readonly decodeReset = createResetDecoder()
 
-  constructor(private readonly listener: WorkerListener = {}) {
+  constructor(listener: WorkerListener = {}) {
     super({ why: 'no-worker' })
+    this.listener = listener
   }
 
   /** Takes ownership of a started worker, and terminates the previous one. */

@@ -17,15 +17,24 @@ export function entryIndexTermKey(index: number, term: number): string {
  */
 export class LogEntryStore {
   static readonly EMPTY = new LogEntryStore(new Map(), new Map(), new Map(), Infinity)
+  private readonly older: ReadonlyMap<string, EntryView>
+  private readonly recent: ReadonlyMap<string, EntryView>
+  /** For keys shared by different entries: every append of one of them, in order. */
+  private readonly conflicts: Conflicts
+  /** Number of trace events at the displayed moment. The worker runs ahead, so entries reported later are ignored. */
+  private readonly eventCount: number
 
   private constructor(
-    private readonly older: ReadonlyMap<string, EntryView>,
-    private readonly recent: ReadonlyMap<string, EntryView>,
-    /** For keys shared by different entries: every append of one of them, in order. */
-    private readonly conflicts: Conflicts,
-    /** Number of trace events at the displayed moment. The worker runs ahead, so entries reported later are ignored. */
-    private readonly eventCount: number,
-  ) {}
+    older: ReadonlyMap<string, EntryView>,
+    recent: ReadonlyMap<string, EntryView>,
+    conflicts: Conflicts,
+    eventCount: number,
+  ) {
+    this.older = older
+    this.recent = recent
+    this.conflicts = conflicts
+    this.eventCount = eventCount
+  }
 
   /** Looks up an entry for the renderer, which takes a new function to mean new entries. */
   readonly lookUp: EntryLookup = (index, term, member) => this.get(entryIndexTermKey(index, term), member)

@@ -32,6 +32,7 @@ const SAVE_DELAY_MS = { playing: 5000, paused: 200 }
  * brings it back. `AppState.kept` says which run is on screen.
  */
 export class RunKeeper {
+  private readonly parts: Omit<SessionParts, 'story'>
   private readonly runs: WorkStore<KeptRun>
   /** The run that `AppState.kept` names, until the worker has loaded it. */
   private loading: IdentifiedRun | null = null
@@ -39,10 +40,8 @@ export class RunKeeper {
   private aside: { readonly kept: AppState['kept']; readonly version: number } | null = null
   private timer: ReturnType<typeof setTimeout> | undefined
 
-  constructor(
-    private readonly parts: Omit<SessionParts, 'story'>,
-    isPersistent: boolean,
-  ) {
+  constructor(parts: Omit<SessionParts, 'story'>, isPersistent: boolean) {
+    this.parts = parts
     this.runs = new WorkStore(RUNS, isPersistent)
     parts.store.subscribe((now, before) => this.handleChange(now, before))
     let wasPlaying = false

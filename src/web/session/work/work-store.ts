@@ -62,13 +62,14 @@ export function createWorkId(): string {
  * for later tabs. Those read the copies but continue under keys of their own, so tabs never overwrite each other's work.
  */
 export class WorkStore<T> {
+  private readonly kind: WorkKind<T>
+  private readonly isPersistent: boolean
   private items: readonly Item<T>[]
 
   /** @param isPersistent If false, browser storage is neither read nor written. */
-  constructor(
-    private readonly kind: WorkKind<T>,
-    private readonly isPersistent: boolean,
-  ) {
+  constructor(kind: WorkKind<T>, isPersistent: boolean) {
+    this.kind = kind
+    this.isPersistent = isPersistent
     this.items = this.read('tab')
   }
 

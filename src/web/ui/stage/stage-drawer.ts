@@ -28,6 +28,10 @@ export interface StageSnapshot {
  * share its latest drawing.
  */
 export class StageDrawer {
+  private readonly session: Session
+  private readonly options: StageOptions
+  private readonly t: PictureTexts
+  private readonly tween: LayoutTween | null
   private drawn: { readonly inputs: readonly unknown[]; readonly marks: readonly Mark[] } | null = null
   /** The world of the latest drawing if only its timers were moving, and the time at which it was painted. */
   private idleWorld: World | undefined
@@ -36,12 +40,12 @@ export class StageDrawer {
   /** As in the latest `StageDrawing`. */
   needsPagePlace = false
 
-  constructor(
-    private readonly session: Session,
-    private readonly options: StageOptions,
-    private readonly t: PictureTexts,
-    private readonly tween: LayoutTween | null,
-  ) {}
+  constructor(session: Session, options: StageOptions, t: PictureTexts, tween: LayoutTween | null) {
+    this.session = session
+    this.options = options
+    this.t = t
+    this.tween = tween
+  }
 
   /** Returns the marks at the playhead. They are drawn again only if the playhead or the run has changed. */
   marks(): readonly Mark[] {

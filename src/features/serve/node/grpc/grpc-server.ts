@@ -69,14 +69,16 @@ const passBytes = (bytes: Buffer): Buffer => bytes
 
 /** Creates the gRPC servers of one session, which share its client names and its limits. */
 export class GrpcServerFactory {
+  private readonly cluster: LiveCluster
+  private readonly ports: Caller['ports']
   private readonly names = new RemoteClientNames()
   private readonly backlog = new ResponseBacklog()
   private callCount = 0
 
-  constructor(
-    private readonly cluster: LiveCluster,
-    private readonly ports: Caller['ports'],
-  ) {}
+  constructor(cluster: LiveCluster, ports: Caller['ports']) {
+    this.cluster = cluster
+    this.ports = ports
+  }
 
   /** Returns a server, without a port, for the process that `member` runs now. */
   create(member: Name, hasMemberExited: () => boolean): Server {

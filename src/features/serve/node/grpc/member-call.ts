@@ -34,13 +34,15 @@ export interface Caller extends Omit<RemoteCall, 'request'> {
 
 /** A gRPC call and the requests that it makes of the simulated member. They are canceled when the call closes. */
 export class MemberCall {
+  readonly cluster: LiveCluster
+  readonly caller: Caller
+  readonly stream: RpcStream
   private readonly openRequests = new Set<() => void>()
 
-  constructor(
-    readonly cluster: LiveCluster,
-    readonly caller: Caller,
-    readonly stream: RpcStream,
-  ) {
+  constructor(cluster: LiveCluster, caller: Caller, stream: RpcStream) {
+    this.cluster = cluster
+    this.caller = caller
+    this.stream = stream
     void stream.closed.then(() => {
       for (const abort of this.openRequests) abort()
     })

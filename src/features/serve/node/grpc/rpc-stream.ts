@@ -51,6 +51,9 @@ export class ResponseBacklog {
 
 /** The messages of one gRPC call in both directions. A unary call is a stream with one message each way. */
 export class RpcStream {
+  private readonly grpc: ServerDuplexStream<Buffer, Buffer>
+  private readonly codecs: { readonly request: WireCodec; readonly response: WireCodec }
+  private readonly backlog: ResponseBacklog
   /** Resolves when the call has ended, has failed, or was canceled by its client or its deadline. */
   readonly closed: Promise<void>
   isClosed = false
@@ -62,10 +65,13 @@ export class RpcStream {
   private writingBytes = 0
 
   constructor(
-    private readonly grpc: ServerDuplexStream<Buffer, Buffer>,
-    private readonly codecs: { readonly request: WireCodec; readonly response: WireCodec },
-    private readonly backlog: ResponseBacklog,
+    grpc: ServerDuplexStream<Buffer, Buffer>,
+    codecs: { readonly request: WireCodec; readonly response: WireCodec },
+    backlog: ResponseBacklog,
   ) {
+    this.grpc = grpc
+    this.codecs = codecs
+    this.backlog = backlog
     this.closed = new Promise((resolve) => (this.resolveClosed = resolve))
     grpc.on('readable', () => this.wakeReader())
     grpc.on('end', () => this.wakeReader())

@@ -39,11 +39,14 @@ export const WATCH_SERVICE: Readonly<Record<string, RpcMethod>> = {
 
 /** Assigns IDs to the watches of one gRPC stream. Like etcd, it handles one request message at a time. */
 class WatchStream {
+  private readonly call: MemberCall
   /** The function that cancels each watch. As in etcd, a compacted watch keeps its ID until the client cancels it. */
   private readonly watches = new Map<string, () => void>()
   private nextId = 0
 
-  constructor(private readonly call: MemberCall) {}
+  constructor(call: MemberCall) {
+    this.call = call
+  }
 
   async serve(): Promise<void> {
     const { stream } = this.call

@@ -43,6 +43,7 @@ export interface InputBatch {
 
 /** The serialized inputs of a live cluster. Once they no longer fit in a recording, only the latest are kept. */
 export class InputLog {
+  private readonly limits: InputLogLimits
   isTooLong = false
   latest: LiveCheckpoint = { at: 0, hash: '' }
   private chunks: Chunk[] = []
@@ -51,7 +52,9 @@ export class InputLog {
   private actions = 0
   private bytes = 0
 
-  constructor(private readonly limits: InputLogLimits) {}
+  constructor(limits: InputLogLimits) {
+    this.limits = limits
+  }
 
   append(recorded: RecordedInput): void {
     this.pending.push(JSON.stringify(recorded))

@@ -66,14 +66,16 @@ export function parsePageMessage(text: string): Result<MessageFromPage> {
 
 /** Applies the actions of one page to the live cluster. */
 export class PageActions {
+  private readonly cluster: LiveCluster
+  private readonly stopped: AbortSignal
   private readonly lines = new Map<number, { readonly running: RunningLine; reported: string }>()
   private runningPlans = 0
 
   /** @param stopped Aborts when the cluster stops. A plan outlives its page, so that no member is left half added. */
-  constructor(
-    private readonly cluster: LiveCluster,
-    private readonly stopped: AbortSignal,
-  ) {}
+  constructor(cluster: LiveCluster, stopped: AbortSignal) {
+    this.cluster = cluster
+    this.stopped = stopped
+  }
 
   perform(action: PageAction): ActionOutcome {
     // The checkpoint ends the instant, so the action comes strictly after this position.

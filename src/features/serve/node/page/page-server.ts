@@ -178,18 +178,28 @@ export const POLICY_VIOLATION = 1008
 
 /** One page's socket. It has at most one batch of inputs on its way, so a slow reader costs no memory. */
 class PageConnection {
+  private readonly socket: WebSocket
+  private readonly log: InputLog
+  private readonly actions: PageActions
+  private readonly status: () => SessionStatus
+  private next: number
   private isSending = false
   private allowance = MESSAGE_RATE.burst
   private refilledAt = performance.now()
 
   /** @param next The number of inputs that the page already has. */
   constructor(
-    private readonly socket: WebSocket,
-    private readonly log: InputLog,
-    private readonly actions: PageActions,
-    private readonly status: () => SessionStatus,
-    private next: number,
+    socket: WebSocket,
+    log: InputLog,
+    actions: PageActions,
+    status: () => SessionStatus,
+    next: number,
   ) {
+    this.socket = socket
+    this.log = log
+    this.actions = actions
+    this.status = status
+    this.next = next
     socket.on('message', (data: Buffer) => this.handleMessage(data.toString()))
     socket.on('close', () => actions.interruptLines())
   }

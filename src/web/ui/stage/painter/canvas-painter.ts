@@ -16,11 +16,13 @@ export interface CanvasSetup {
 
 /** Paints a series of drawings on a canvas. It repaints only the areas in which a drawing differs from the previous one. */
 export class CanvasPainter {
+  private setup: CanvasSetup
   private readonly ctx: OffscreenCanvasRenderingContext2D
   private readonly tracker = new DamageTracker()
   private isBlank = true
 
-  constructor(private setup: CanvasSetup) {
+  constructor(setup: CanvasSetup) {
+    this.setup = setup
     const { canvas } = setup
     // An opaque canvas is cheaper to composite.
     this.ctx = defined(canvas.getContext('2d', { alpha: false }), 'a 2D context')

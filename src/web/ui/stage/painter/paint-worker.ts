@@ -29,15 +29,17 @@ function omitMissingFonts(families: string): string {
 
 /** Paints at most once per animation frame, so a slow machine skips drawings and does not fall behind. */
 class Surface {
+  private readonly setup: CanvasSetup
+  private readonly onShown: () => void
   private marks: readonly Mark[] = []
   private painter: CanvasPainter | null = null
   private isShown = false
   private isScheduled = false
 
-  constructor(
-    private readonly setup: CanvasSetup,
-    private readonly onShown: () => void,
-  ) {}
+  constructor(setup: CanvasSetup, onShown: () => void) {
+    this.setup = setup
+    this.onShown = onShown
+  }
 
   update(delta: DrawingDelta): void {
     this.marks = applyDelta(this.marks, delta)
