@@ -74,7 +74,7 @@ function defineKind(name: string, groupOrder: number, test: TestUserConfig): Tes
       testTimeout: TIMEOUT_MS,
       hookTimeout: TIMEOUT_MS,
       expect: { poll: { timeout: 60_000, interval: 100 } },
-      execArgv: [...V8_FLAGS, '--import', '@oxc-node/core/register'],
+      execArgv: V8_FLAGS,
       server: { deps: { external: [NODE_NATIVE_MODULES] } },
       ...test,
       exclude: ['**/node_modules/**', ...(test.exclude ?? [])],

@@ -102,6 +102,6 @@ test('decodes with or without padding, and rejects other characters', () => {
 // V8 stops optimizing regular expressions once a process has compiled many, and a loop then takes stack for each character.
 test('decodes the largest imported data directories without regex optimization', () => {
   const script = `import('./src/base/bytes.ts').then((m) => console.log('%s', m.fromBase64url('A'.repeat(2 ** 24)).length))`
-  const args = ['--no-regexp-optimization', '--import', '@oxc-node/core/register', '--eval', script]
+  const args = ['--no-regexp-optimization', '--eval', script]
   expect(Number(execFileSync('node', args, { encoding: 'utf8' }))).toBe(12 * 2 ** 20)
 })

@@ -43,7 +43,7 @@ const env = { ...process.env, NODE_ENV: undefined }
 
 /** Builds and serves the site as `npm start` does, until the test ends. Returns its URL. */
 async function startSite(context: TestContext, cwd: string): Promise<string> {
-  const args = ['--import', '@oxc-node/core/register', 'tools/start.mjs', '--port', '0']
+  const args = ['tools/start.mjs', '--port', '0']
   const child = spawn(process.execPath, args, { cwd, env, stdio: ['ignore', 'pipe', 'inherit'] })
   context.onTestFinished(() => void child.kill())
   for await (const line of createInterface(child.stdout)) {

@@ -5,7 +5,7 @@ import { generateGoldenRecordings } from './generate.ts'
 import { GOLDEN_RECORDINGS_FILE, playAndHashRecording, readGoldenRecordings } from './play.ts'
 
 /**
- * `node --import @oxc-node/core/register tests/recordings/refresh.ts`
+ * `node tests/recordings/refresh.ts`
  * replays the golden recordings and saves their current hashes.
  *
  * Use it only when runs are *meant* to behave differently, and raise `RECORDING_VERSION` in

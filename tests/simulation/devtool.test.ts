@@ -24,17 +24,7 @@ test('raft-transcript reports failures as JSON and rejects unknown flags', async
 })
 
 test('why-fuzz --jobs merges the reports of its child processes', () => {
-  const argv = [
-    '--import',
-    '@oxc-node/core/register',
-    'tools/devtool.mjs',
-    'why-fuzz',
-    '--seeds',
-    '1..2',
-    '--jobs',
-    '2',
-    '--json',
-  ]
+  const argv = ['tools/devtool.mjs', 'why-fuzz', '--seeds', '1..2', '--jobs', '2', '--json']
   const { stdout, status } = spawnSync(process.execPath, argv, { encoding: 'utf8' })
   expect(status).toBe(0)
   expect(JSON.parse(stdout)).toMatchObject({ runs: 2, false: [], contradictions: [] })

@@ -6,7 +6,6 @@ import { isAbsolute } from 'node:path'
 
 // `npm ci` and `npm link` run this script too, and need no package. Only packing sets this variable to a plain path.
 if (isAbsolute(process.env.npm_package_resolved ?? '')) {
-  await import('@oxc-node/core/register')
   const { writePackage } = await import('./write-package.ts')
   await writePackage()
 }
