@@ -19,7 +19,7 @@ export function formatHashParams(params: URLSearchParams | Readonly<Record<strin
   return String(new URLSearchParams(params))
     .replaceAll('+', '%20')
     .replace(/%(2[17BCF]|3A|40|7E)/g, decodeURIComponent)
-    .replace(/(?<=(?:^|&)by=)[^&]+/, (name) => name.replaceAll(/[^a-z\d%]/gi, escapeAscii))
+    .replace(/(?:^|&)by=[^&]+/, (pair) => pair.replaceAll(/[^a-z\d%&=]/gi, escapeAscii))
     .replace(/[^a-z\d=]$/i, escapeAscii)
 }
 
