@@ -51,7 +51,7 @@ async function bundle(): Promise<Files> {
     root: ROOT,
     logLevel: 'warn',
     // The default loader writes a temporary file into the checkout, which may be read-only.
-    configLoader: 'runner',
+    configLoader: 'native',
     // The hashes in the files' names would otherwise depend on where the command runs.
     build: { write: false, rolldownOptions: { cwd: ROOT } },
   })) as Rolldown.RolldownOutput

@@ -32,7 +32,7 @@ export async function findSiteFolder(
   return buildCached(createWritableFolder(root, cache), changedAt, (outDir) => {
     notify('Building the page, which takes a few seconds.')
     // The default loader of the configuration writes a temporary file into the checkout, which may be read-only.
-    const flags = ['--configLoader', 'runner', '--logLevel', 'error', '--outDir', outDir]
+    const flags = ['--configLoader', 'native', '--logLevel', 'error', '--outDir', outDir]
     const args = ['node_modules/vite/bin/vite.js', 'build', ...flags]
     const env = { ...process.env, NODE_ENV: 'production' }
     return promisify(execFile)(process.execPath, args, { cwd: root, env, signal })
