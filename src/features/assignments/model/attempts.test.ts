@@ -26,6 +26,18 @@ test.each([
   ['"Núñez, José"', 'José', false],
   ['王 小明', '王小明', false],
   ['s123@x.example', 'Ada', false],
+  ['小明 王', '王小明', false],
+  ['al99@x.example Ada Lovelace', 'Ada Lovelace 2027001', false],
+  ['al99@x.example Ada Lovelace', 'al99@x.example', false],
+  ['s2027001 Ada', 'Ada Lovelace', false],
+  ['2027001 王小明', '王小明2027001', false],
+  ['ada.lovelace@x.example', 'Ada Lovelace', false],
+  ['Ada Lovelace', 'ada1815', false],
+  ['Bo Li', 'ada1815', true],
+  ['Student 2', 'Student 1', true],
+  ['s124', 's123', true],
+  ['王丽娜', '王丽', true],
+  ['bo@example.org', 'Ada Lovelace', true],
   ['Tom Li', 'Tom Lee', true],
   ['Alice', 'Li', true],
   ['王小红', '王小明', true],
@@ -62,4 +74,12 @@ test('an exception while grading becomes an error result for that link', async (
     throw new Error('broken')
   })
   expect(grade).toEqual(err('Error: broken'))
+})
+
+test.each([
+  ['', true],
+  ['&by=Ada', false],
+])('a link that ends in %j and occurs with and without a label needs review: %s', async (by, isInDoubt) => {
+  const row = await readRow(`Ada  10:32\n${LINK}${by}\nBo: how did you get this? ${LINK}${by}`)
+  expect(row?.review.some(({ reason }) => reason === 'unlabeled')).toBe(isInDoubt)
 })

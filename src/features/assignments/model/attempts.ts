@@ -92,10 +92,11 @@ export function parseStudentSubmission(entry: ClassListEntry): StudentSubmission
   }
 }
 
-/** Returns whether a link has lost its start, a part of its recording, or all of a recording that its other keys describe. */
+/** Returns whether a link has lost its start, all its parameters, a part of its recording, or all of a recording that its other keys describe. */
 function isCutOff(link: string): boolean {
   const keys = parseHashParams(link)
   const recording = keys.get('r')
+  if (link !== '' && !/=|%3D/i.test(link)) return true
   if (recording === null) return ['inputs', 't', 'expect'].some((key) => keys.has(key))
   const decoded = decodeRecording(recording)
   return !link.includes('#') || (!decoded.ok && decoded.error.is === 'broken-link')

@@ -94,6 +94,7 @@ test.each([
   ['张三LINK谢谢', ['张三 谢谢']],
   ['From: Ada <a@x.example>\nAda\nLINK', ['']],
   ['Hi, my name is Ada\nHere, LINK\nBye, all', ['Here']],
+  ['Teacher: post your link, with your name\nAda: LINK, thanks\nBo: still working', ['Ada thanks']],
   ['Ada file:///C:/作业/index.html#exercise=a\nBo x.example/raft/#exercise=b', ['Ada', 'Bo']],
   ['Ada LINK\nhttps://x.example/sheet#gid=0 #general', ['Ada']],
   ['Ada SAME\n> Ada SAME\nSAME', ['Ada']],
@@ -119,6 +120,19 @@ test.each([
   ['Name,Link\n\nAda,LINK\n\nBo,\n\nName,Link\nCy,LINK', ['Ada', 'Bo: no link', 'Cy']],
   ['Name,Link\nAda,LINK\nName,Link\nCy,LINK', ['Ada', 'Cy']],
   ['Name,Link\nAda,LINK\nID;Link;Name\n7;LINK;Cy', ['Ada', 'Cy']],
+  [
+    'Name,Link,Note\nZed,,\nAl,none,I could not enter my name\nAda,LINK,easy',
+    ['Zed: no link', 'Al: no link', 'Ada'],
+  ],
+  ['Name,Link,Note\nAl,lost it, my name too, sorry\nAda,LINK,easy', ['Al: no link', 'Ada']],
+  ['Name,Link,Note\nAda,LINK,ok\nBo Li,lost it, my name was rejected, sorry', ['Ada', 'Bo Li: no link']],
+  ['Name,Link,Note\nAda,LINK,ok\n\nBo,none,forgot my name\nCy,LINK,easy', ['Ada', 'Bo: no link', 'Cy']],
+  ['Name\tLink\tNote\nAda\tLINK\tok\n\nBo', ['Ada', 'Bo: no link']],
+  ['Name\tLink\tNote\nAda\tLINK\tok\n\nBo\nCy\tLINK', ['Ada', 'Bo: no link', 'Cy']],
+  ['Name,Link\nAda,LINK\n\nBo\n\nCy: hi\nCy: LINK', ['Ada', 'Bo: no link', 'Cy']],
+  ['Name,Link\nAda,LINK\n\nName,Link\nBo,', ['Ada', 'Bo: no link']],
+  ['Name,Link\nAda,LINK\n\nLink,Name\nLINK,Bo', ['Ada', 'Bo']],
+  ['Name, Link\nAda, see LINK\nBo, LINK\nCy,', ['Ada', 'Bo', 'Cy: no link']],
   ['Name,ID,Link\n,7,LINK', ['7']],
   ['Name,Link,Note\nAda,LINK,"oops\nBob,LINK,ok\nCy,LINK,ok', ['Ada', 'Bob', 'Cy']],
   ['Name,Link,Note\nAda,LINK,"oops\nBob,,"ok"\nCy,LINK,ok"', ['Ada', 'Bob: no link', 'Cy']],
@@ -134,7 +148,7 @@ const SOURCES = [
   ['Time,Name,Link\n1/5/2027 10:00,Ada,LINK\n1/5/2027 10:01,Al,', 'Ada', 'Al: no link'],
   ['Link;Group;Name\nLINK;B;Bob', 'Bob'],
   ['[10:31] Cy: hi\n[10:32] Cy: done, see LINK', '[10:32] Cy: done, see'],
-  ['From: Di <d@x.example>\n\nHi,\nLINK', ''],
+  ['From: Di <d@x.example>\nHi,\nLINK', ''],
 ]
 
 test('spreadsheets, a chat and mail can be joined in any order', () =>
@@ -187,8 +201,8 @@ test.each([`${linkOf(1)}%5F`, '#exercise=a&expect=n3,2,15,solved', linkOf(1).rep
 )
 
 test('every other line is reported', async () => {
-  expect(await parse(`Week 3\nName,Link\nCy,\nAda,${linkOf(1)}\n\nBo was sick`)).toMatchObject({
-    entries: [{ line: 3 }, { line: 4 }],
+  expect(await parse(`Week 3\nName,Link\nCy,\nAda,${linkOf(1)}\n\nBo was sick\n${linkOf(2)}`)).toMatchObject({
+    entries: [{ line: 3 }, { line: 4 }, { line: 7 }],
     skipped: [
       { line: 1, text: 'Week 3' },
       { line: 2, text: 'Name,Link' },

@@ -4,7 +4,7 @@ import { err, ok, type Result } from '../../../base/result.ts'
 import { shorten } from '../../../base/text.ts'
 import { findTableRows } from './class-table.ts'
 import { decodeMailSource, isMailSource, type SourceLine } from './mail-source.ts'
-import { maskLinks, PLACEHOLDER, type MaskedLine } from './submission-links.ts'
+import { getAddress, maskCutLinks, maskLinks, PLACEHOLDER, type MaskedLine } from './submission-links.ts'
 
 export const CLASS_LIST_LIMITS = { megabytes: 20, lines: 100_000, rows: 5000 } as const
 export const MAX_CLASS_LIST_BYTES = CLASS_LIST_LIMITS.megabytes * 2 ** 20
@@ -22,6 +22,8 @@ export interface ClassListEntry {
   readonly labels: readonly string[]
   /** Whether a label is from a spreadsheet's name columns. The rest of a line may be any remark. */
   readonly isLabelName: boolean
+  /** Whether one of its occurrences has no label. */
+  readonly occursUnlabeled: boolean
 }
 
 /** Every line with text is part of an entry, or else skipped. */
@@ -43,20 +45,22 @@ const CLOSERS = ')]"\'*`”）】」.!?。！？'
 export async function parseClassList(
   ...texts: readonly string[]
 ): Promise<Result<ClassList, ClassListRefusal>> {
-  const lists: ClassList[] = []
+  const files: (readonly MaskedLine[])[] = []
   for (const text of texts) {
-    const list = await parseText(text)
-    if (!list.ok) return list
-    lists.push(list.value)
+    const lines = await readLines(text)
+    if (!lines.ok) return lines
+    files.push(lines.value)
   }
+  const addresses = new Set(files.flat().flatMap(({ links }) => links.map(getAddress)))
+  const lists = files.map((lines) => parseLines(lines, addresses))
+  if (lists.some(({ entries }) => entries.length > CLASS_LIST_LIMITS.rows)) return err('rows')
   return ok({
     entries: mergeIdenticalLinks(lists.flatMap(({ entries }) => entries)),
     skipped: lists.flatMap(({ skipped }) => skipped),
   })
 }
 
-/** Returns an entry for each occurrence of a link. */
-async function parseText(text: string): Promise<Result<ClassList, ClassListRefusal>> {
+async function readLines(text: string): Promise<Result<readonly MaskedLine[], ClassListRefusal>> {
   if (text.length > MAX_CLASS_LIST_BYTES) return err('megabytes')
   const written = text.split('\n', CLASS_LIST_LIMITS.lines + 1).map((one, i) => ({ line: i + 1, text: one }))
   if (written.length > CLASS_LIST_LIMITS.lines) return err('lines')
@@ -64,25 +68,35 @@ async function parseText(text: string): Promise<Result<ClassList, ClassListRefus
   if (source === null) return err('broken-mail')
   if (source.length > CLASS_LIST_LIMITS.lines) return err('lines')
   const lines = maskLinks(source, CLASS_LIST_LIMITS.rows)
-  if (lines === null) return err('rows')
+  return lines === null ? err('rows') : ok(lines)
+}
+
+/** Returns an entry for each occurrence of a link. `addresses` are those of the class's links. */
+function parseLines(lines: readonly MaskedLine[], addresses: ReadonlySet<string>): ClassList {
   const rows = new Map(findTableRows(lines).flatMap((row) => row.lines.map((one) => [one, row] as const)))
-  const entries = lines.flatMap((one): readonly ClassListEntry[] => {
-    const row = rows.get(one)
+  const skipped: SourceLine[] = []
+  const entries = lines.flatMap((written): readonly ClassListEntry[] => {
+    const row = rows.get(written)
+    const one = maskCutLinks(written, addresses)
     const name = tidyLabel(row?.name ?? '')
-    const isMissing = row?.lines[0] === one && row.lines.every(({ links }) => links.length === 0)
+    const isMissing =
+      row?.lines[0] === written && [one, ...row.lines].every(({ links }) => links.length === 0)
+    if (one.links.length === 0 && row === undefined && WORD.test(one.text))
+      skipped.push({ line: one.line, text: shorten(one.text.trim(), MAX_SKIPPED_LENGTH) })
     const labels = name === '' && (isMissing || one.links.length > 0) ? readLabels(one) : []
-    return (isMissing ? [''] : one.links).map((link, i) => ({
-      line: one.line,
-      link,
-      labels: [name || (labels[i] ?? '')].filter((label) => label !== ''),
-      isLabelName: name !== '',
-    }))
+    return (isMissing ? [''] : one.links).map((link, i) => {
+      const label = name || (labels[i] ?? '')
+      const occursUnlabeled = label === ''
+      return {
+        line: one.line,
+        link,
+        labels: occursUnlabeled ? [] : [label],
+        isLabelName: name !== '',
+        occursUnlabeled,
+      }
+    })
   })
-  if (entries.length > CLASS_LIST_LIMITS.rows) return err('rows')
-  const skipped = lines
-    .filter((one) => one.links.length === 0 && !rows.has(one) && WORD.test(one.text))
-    .map((one) => ({ line: one.line, text: shorten(one.text.trim(), MAX_SKIPPED_LENGTH) }))
-  return ok({ entries, skipped })
+  return { entries, skipped }
 }
 
 /** Returns each link's label: the rest of its line. Several links share a line as in `Ada LINK Bo LINK`, or `LINK Ada LINK Bo`. */
@@ -117,5 +131,6 @@ function mergeIdenticalLinks(entries: readonly ClassListEntry[]): readonly Class
     ...(same[0] as ClassListEntry),
     labels: [...new Set(same.flatMap(({ labels }) => labels))],
     isLabelName: same.some(({ isLabelName }) => isLabelName),
+    occursUnlabeled: same.some(({ occursUnlabeled }) => occursUnlabeled),
   }))
 }

@@ -5,6 +5,8 @@ import { PLACEHOLDER, type MaskedLine } from './submission-links.ts'
 
 const NAME_HEADING = /name|姓名/i
 const FORMATS = ['\t', ';', ',', '|'].map((delimiter) => dsvFormat(delimiter))
+/** The number of records in which to look for a cell with nothing but a link. */
+const LOOKAHEAD = 30
 
 /** A spreadsheet's row, which has several lines if a quoted cell does. */
 export interface TableRow {
@@ -19,6 +21,8 @@ interface Header {
   readonly format: (typeof FORMATS)[number]
   readonly cells: readonly string[]
   readonly nameColumns: readonly number[]
+  /** The column of the first link below it, or -1. */
+  readonly linkColumn: number
 }
 
 /** The lines that would be one row in a spreadsheet. */
@@ -35,56 +39,67 @@ export function findTableRows(lines: readonly MaskedLine[]): readonly TableRow[]
     const header = findHeader(records, top, i)
     top = header === undefined ? i + 1 : findTableEnd(records, header, i)
     if (header === undefined) continue
-    for (const one of records.slice(header.index + 1, top).filter(hasText))
-      rows.push({ lines: one, name: listNameCells(header, parseCells(one, header.format)).join(' ').trim() })
+    for (const one of records.slice(header.index + 1, top).filter(hasText)) {
+      const cells = parseCells(one, header.format)
+      if (cells.join() !== header.cells.join())
+        rows.push({ lines: one, name: listNameCells(header, cells).join(' ').trim() })
+    }
   }
   return rows
 }
 
-/** Returns the header for the record `first` among those from `top` on. A title or a remark may say "name" too, but has fewer cells. */
+/**
+ * Returns the header for the record `first`: the first candidate from `top` on, because a student's remark may say "name"
+ * too. A candidate that is punctuated like a sentence needs a cell below it with nothing but a link.
+ */
 function findHeader(records: readonly TextRecord[], top: number, first: number): Header | undefined {
   const record = records[first] ?? []
-  const countFilled = ({ cells }: Header): number => cells.filter((cell) => cell !== '').length
   return FORMATS.flatMap((format) => {
     const row = parseCells(record, format)
     if (hasLink(record) && row.length < 2) return []
     const linkColumn = row.findIndex((cell) => cell.includes(PLACEHOLDER))
-    return records
-      .slice(top, first)
-      .map((one, i) => ({ index: top + i, format, cells: parseHeadings(one, format) }))
-      .filter(({ cells }) => linkColumn < cells.length)
-      .map((header) => ({
-        ...header,
-        nameColumns: header.cells.flatMap((cell, i) =>
-          i !== linkColumn && NAME_HEADING.test(cell) ? [i] : [],
-        ),
-      }))
-      .filter(({ nameColumns }) => nameColumns.length > 0)
+    return records.slice(top, first).flatMap((one, i) => {
+      const cells = parseHeadings(one, format)
+      const nameColumns = cells.flatMap((cell, j) => (j !== linkColumn && NAME_HEADING.test(cell) ? [j] : []))
+      return linkColumn < cells.length && nameColumns.length > 0
+        ? [{ index: top + i, format, cells, nameColumns, linkColumn }]
+        : []
+    })
   })
-    .toSorted((a, b) => countFilled(a) - countFilled(b) || a.index - b.index)
-    .at(-1)
+    .toSorted((a, b) => a.index - b.index || b.cells.length - a.cells.length)
+    .find(
+      (header) =>
+        records[header.index]?.every(({ text }) => !/[,;] /.test(text.replaceAll(/"[^"]*"/g, ''))) === true ||
+        records
+          .slice(first, first + LOOKAHEAD)
+          .some((one) => hasBareLink(header, parseCells(one, header.format))),
+    )
 }
 
 /**
- * Returns the index after a table's last row. A table ends at another header, at a link without cells around it, and at an
- * empty line unless a full row follows.
+ * Returns the index after a table's last row. Any text may be a student, so only a link that fits no row ends a table. It
+ * then ends before that link's paragraph or header.
  */
 function findTableEnd(records: readonly TextRecord[], header: Header, first: number): number {
+  let [from, isAfterGap] = [first + 1, false]
+  const isFull = (i: number): boolean =>
+    parseCells(records[i] ?? [], header.format).length === header.cells.length
   for (let i = first + 1; i < records.length; i++) {
     const record = records[i] ?? []
-    if (!hasText(record)) continue
+    if (hasText(record) && records[i - 1]?.[0]?.text.trim() === '') [from, isAfterGap] = [i, true]
+    if (!hasLink(record)) continue
     const cells = parseCells(record, header.format)
-    const isFull = cells.length === header.cells.length
-    const isAfterGap = records[i - 1]?.[0]?.text.trim() === ''
-    const isHeader =
-      FORMATS.some((format) => parseHeadings(record, format).length > 0) &&
-      (isAfterGap ||
-        cells.length < 2 ||
-        cells.length > header.cells.length ||
-        cells.every((cell) => header.cells.includes(cell)))
-    if (isHeader || (isAfterGap && !isFull) || (hasLink(record) && cells.length < 2)) return i
+    const fits = isAfterGap
+      ? hasBareLink(header, cells) || (isFull(i) && cells[header.linkColumn]?.includes(PLACEHOLDER) === true)
+      : cells.length > 1
+    if (!fits) return isAfterGap && !isFull(from) ? from : (findHeader(records, from, i)?.index ?? i)
+    ;[from, isAfterGap] = [i + 1, false]
   }
   return records.length
+}
+
+function hasBareLink({ linkColumn }: Header, cells: readonly string[]): boolean {
+  return cells.length > 1 && cells[linkColumn] === PLACEHOLDER
 }
 
 /** Returns a record's cells if it can be a header, or else none. */

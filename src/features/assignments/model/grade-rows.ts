@@ -101,7 +101,7 @@ function findReviewReasons(
   sameRuns: readonly GradedSubmission[],
 ): GradeRow['review'] {
   const { attempt, grade } = submission
-  const { names, labels, isLabelName, isCutOff, run } = attempt
+  const { names, labels, isLabelName, occursUnlabeled, isCutOff, run } = attempt
   const who = nameOf(submission)
   const claimed = [...names, ...(isLabelName && labels.length === 1 ? labels : [])]
   const otherName = claimed.find((name) => !canBeSameName(name, who))
@@ -111,6 +111,7 @@ function findReviewReasons(
     'no-run': !isCutOff && grade.ok && run.ok && run.value === null,
     unreadable: !isCutOff && !grade.ok && grade.error,
     'two-labels': labels.length > 1,
+    unlabeled: names.length === 0 && labels.length === 1 && occursUnlabeled,
     'two-names': otherName ?? false,
     'same-run': sameRuns.some((other) => nameOf(other) !== who),
     timer: grade.ok && grade.value.isSolvedByTimer,
@@ -123,22 +124,29 @@ function findReviewReasons(
 }
 
 /**
- * Returns whether one name has all the words of the other, in any order, case and spacing. Each Chinese character is a word.
- * Accents, mail addresses and student numbers are ignored.
+ * Returns whether one name has all the words of the other, in any order, case, accents and spacing, and no other number.
+ * Beside a name, a mail address or an ID such as `ada1815` is no word. Alone, its letters are the name.
  */
 function canBeSameName(one: string, other: string): boolean {
-  const [a = [], b = []] = [one, other].map((name) =>
-    name
-      .normalize('NFKD')
-      .toLowerCase()
-      .replaceAll(/\p{M}/gu, '')
-      .replaceAll(/\p{Script=Han}/gu, ' $& ')
-      .split(/\s/)
-      .flatMap((word) => (/[\d@]/.test(word) ? [] : (word.match(/\p{L}+/gu) ?? []))),
-  )
-  return (
-    a.join('') === b.join('') || a.every((word) => b.includes(word)) || b.every((word) => a.includes(word))
-  )
+  const [a, b] = [splitName(one), splitName(other)]
+  const nests = (x: readonly string[], y: readonly string[]): boolean =>
+    x.every((word) => y.includes(word)) || y.every((word) => x.includes(word))
+  const spell = (words: readonly string[]): readonly string[] => [words.join(''), words.toReversed().join('')]
+  const isRespaced = spell(a.words).some((text) => spell(b.words).includes(text))
+  return nests(a.parts, b.parts) || (nests(a.numbers, b.numbers) && (isRespaced || nests(a.words, b.words)))
+}
+
+function splitName(name: string): Readonly<Record<'parts' | 'words' | 'numbers', readonly string[]>> {
+  const plain = name.normalize('NFKD').toLowerCase().replaceAll(/\p{M}/gu, '')
+  const parts = plain.replaceAll(/\p{Script=Han}+/gu, ' $& ').match(/[^\s,()]+/g) ?? []
+  const words = parts.flatMap((part) => (/[\d@]/.test(part) ? [] : (part.match(/\p{L}+/gu) ?? [])))
+  const ids = plain.replaceAll(words.length > 0 ? /\S{0,64}@\S{0,255}/g : /@\S{0,255}/g, '')
+  // The letter of a student number, as in `s123`, is no name.
+  return {
+    parts,
+    words: words.length > 0 ? words : (ids.match(/\p{L}{2,}/gu) ?? []),
+    numbers: ids.match(/\d+/g) ?? [],
+  }
 }
 
 /** Returns a key for a run's cluster and actions, to the microsecond, or null if two students can have them by chance. */

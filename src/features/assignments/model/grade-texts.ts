@@ -6,6 +6,7 @@ const REVIEW_TEXTS = {
   'no-run': () => 'the link holds no run: it is the assignment itself, or was cut off',
   unreadable: (p: Detail) => p.detail,
   'two-labels': () => 'the list has this link under several labels',
+  unlabeled: () => 'the link has no name, and the list has it both with and without a label',
   'two-names': (p: Detail) => `the link was handed in under another name, ${p.detail}`,
   'same-run': () => 'another student has the same run',
   timer: () => 'the run reaches the goal after an election that a timer started, and not the student',

@@ -57,6 +57,23 @@ export function maskLinks(lines: readonly SourceLine[], maxLinks: number): reado
   return masked
 }
 
+/** Returns a URL without its query, its hash and a final slash. */
+export function getAddress(url: string): string {
+  return url.replace(/\/?[?#].*|\/$/s, '')
+}
+
+/** In a line without links, masks each URL with one of `addresses`. It is a link that was cut off before its parameters. */
+export function maskCutLinks(line: MaskedLine, addresses: ReadonlySet<string>): MaskedLine {
+  if (line.links.length > 0) return line
+  const links: string[] = []
+  const text = line.text.replaceAll(/https?:\/\/[\w.:/~%-]{0,2000}[\w/](?:[?#][\w=&%#-]*)?/gi, (url) => {
+    if (!addresses.has(getAddress(url))) return url
+    links.push(url)
+    return PLACEHOLDER
+  })
+  return { ...line, text, links }
+}
+
 function maskLine(written: string, maxLinks: number): Omit<MaskedLine, 'line'> {
   const line = written
     .replaceAll(/[\uFFFF\uFEFF\u200B]/g, '')

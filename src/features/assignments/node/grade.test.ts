@@ -108,3 +108,20 @@ test('a header is reported, and a student without a link fails the command', asy
   })
   expect(exit).toBe(1)
 })
+
+test.each(['/#v', '/#exerc', '/#', '/', ''])(
+  'a link that ends after its site with %j is cut off',
+  async (rest) => {
+    const { out, exit } = await grade(
+      `Ada: ${submissionLink('pre-vote', 'heal', 3)}`,
+      `Bo: https://etcdscope.example${rest}`,
+      'See https://etcdscope.example/docs/ and https://other.example/',
+      '--json',
+    )
+    expect(JSON.parse(out)).toMatchObject({
+      solutions: [{ who: 'Ada' }, { who: 'Bo', review: ['cut-off'] }],
+      skipped: [{ line: 3 }],
+    })
+    expect(exit).toBe(1)
+  },
+)

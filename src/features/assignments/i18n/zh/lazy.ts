@@ -109,6 +109,7 @@ const grades: Catalog<'grades'> = {
   'no-run': () => '链接里没有运行记录：它是题目本身，或者不完整',
   unreadable: (p) => p.detail,
   'two-labels': () => '同一个链接有多个不同的备注',
+  unlabeled: () => '链接里没有姓名，而且它在名单中一处有备注，另一处没有',
   'two-names': (p) => `这个链接是以另一个名字（${p.detail}）提交的`,
   'same-run': () => '另一名学生的操作与它完全相同',
   timer: () => '达成目标之前的那次选举是计时器发起的，而不是学生',
