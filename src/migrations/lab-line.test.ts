@@ -21,3 +21,7 @@ test.each([
 test('a line break in a script’s line of version 6 still separates words, unless it is quoted', () => {
   expect(migrateLine({ text: "etcdctl put\nk 'a\nb'\\\nc", apart: true })).toBe("etcdctl put k 'a\nb''\n'c")
 })
+
+test('a quoted line of version 6 that looks like a prompt stays text', () => {
+  expect(migrateLine({ text: '$ etcdctl put k "a\n> b"', apart: true })).toBe('$ etcdctl put k "a\n""> b"')
+})

@@ -26,11 +26,16 @@ function escapeUnquoted(line: string, character: RegExp): string {
   return line.replace(pattern, (match, unchanged?: string) => unchanged ?? `\\${match}`)
 }
 
-/** Rewrites the line breaks in a command, which until version 6 of recordings separated words, or were text after a backslash. */
+/**
+ * Rewrites the line breaks in a command, which until version 6 of recordings separated words, or were text after a backslash.
+ * In a quoted text, an empty pair of quotes keeps the start of a line from being read as the prompt `> `.
+ */
 export function joinLines(command: string): string {
   return command.replace(/\\.|'[^']*'?|"(?:[^"\\]|\\.)*"?|\n/gs, (match) => {
-    if (match.startsWith('"')) return match.replace(/\\./gs, (pair) => (pair === '\\\n' ? '\\\\\n' : pair))
-    return match === '\n' ? ' ' : match === '\\\n' ? "'\n'" : match
+    const [quote] = match
+    if (quote !== '"' && quote !== "'") return match === '\n' ? ' ' : match === '\\\n' ? "'\n'" : match
+    const text = quote === '"' ? match.replace(/\\./gs, (pair) => (pair === '\\\n' ? '\\\\\n' : pair)) : match
+    return text.replace(/\n(?=[^\n>]*>)/g, `\n${quote}${quote}`)
   })
 }
 

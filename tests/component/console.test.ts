@@ -175,6 +175,7 @@ test.each([
 test.each([
   ['put a 1\nget a | jq\nput b 2\n', 2],
   ['txn -i\n\nput a 1\n\n\nput b 2; put c 3\n', 6],
+  ['if etcdctl get lock\nthen\nput a 1\nfi\n', 1],
   ['watch a\nput a <value>\n', 2],
   ['set members=1\nput a 1\nput b 2 > out\n', 3],
 ])('nothing of the paste %j runs, because of line %i', async (text, line) => {

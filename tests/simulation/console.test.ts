@@ -267,7 +267,8 @@ test('a line with several requests is one action, and another action in the midd
 
 test('a recording includes the typed lines, so its terminal looks the same when opened elsewhere', async () => {
   const page = await atLeader()
-  await page.type('watch a &\nput a 1\nendpoint hashkv --cluster\nno-such-command')
+  await page.type('watch a &\nput a 1\nendpoint hashkv --cluster')
+  await page.type('no-such-command', seconds(7))
   await page.type('put "', seconds(8))
   await page.type('lease grant 60', seconds(9))
   const shown = await page.shown(seconds(12))

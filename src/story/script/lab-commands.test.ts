@@ -2,8 +2,10 @@ import { expect, test } from 'vitest'
 
 import { playLabScript } from '../../../tests/support/play.ts'
 import { playStoryOrThrow } from '../../../tests/support/play-story.ts'
+import { defaultClusterConfig } from '../../model/recording/config.ts'
 import { splitLabCommands } from './lab-commands.ts'
 import { parseLabLine, parseLabScript } from './lab-script.ts'
+import { parseLabScriptHeader } from './script-header.ts'
 
 test.each([
   ["a 'b\n\nc'\nd", ["a 'b\n\nc'", 'd']],
@@ -30,6 +32,11 @@ test.each([
   ['etcdctl put k <<EOF\n\\$rev is $rev; "a\\b"\nEOF', '$rev is 1; "a\\b"\n'],
   ["etcdctl put k << 'EOF'\n$rev $(a)\nEOF", '$rev $(a)\n'],
   ['etcdctl put k <<-EOF\n\ta\n\tEOF', 'a\n'],
+  ['$ etcdctl put k "a\n> b"', 'a\nb'],
+  ['% etcdctl put k "a\ndquote> > b"', 'a\n> b'],
+  ['$ etcdctl put k \\\n> a', 'a'],
+  ['$ etcdctl put k <<EOF\n> a\n>\n> > b\n> EOF', 'a\n\n> b\n'],
+  ['etcdctl put k "a\n> b"', 'a\n> b'],
   ['cat <<EOF | sudo etcdctl put k\na\nEOF', 'a\n'],
   ['export ETCDCTL_API=3\nsudo -E ETCDCTL_API=3 /usr/local/bin/etcdctl put k a', 'a'],
 ])('%j stores %j', (command, value) => {
@@ -77,6 +84,9 @@ put city lima
 EOF
 etcdctl get city
 check "get city" says "oslo"
+$ etcdctl put pet <<EOF
+> owl
+> EOF
 \`\`\`
 
 The transaction succeeded.
@@ -84,3 +94,8 @@ The transaction succeeded.
     expect(story.steps).toHaveLength(1)
   },
 )
+
+test('settings may follow an export', () => {
+  const header = parseLabScriptHeader('export ETCDCTL_API=3\nset members=5\nheal', defaultClusterConfig(3))
+  expect(header).toMatchObject({ value: { config: { initialCluster: { length: 5 } }, lines: 2 } })
+})

@@ -49,6 +49,8 @@ const PROMPTS = [
 const LEADING_PROMPT = new RegExp(
   `^\\s*(?:\\([\\w.-]{1,32}\\)\\s)?(?:${PROMPTS.map(({ source }) => source).join('|')})(?:\\s+|$)`,
 )
+/** Matches the prompt with which bash or zsh asks for the rest of a command. */
+const CONTINUATION_PROMPT = /^\s*(?:(?:pipe )?(?:d?quote|heredocd?))?>(?: |$)/
 
 /**
  * Splits a text into commands as a shell does. A command continues on the next line inside quotes, after a backslash, and
@@ -87,7 +89,8 @@ export function scanFirstCommand(text: string): ScannedCommand & { readonly hasM
 export function splitLabLine(text: string): { readonly command: string; readonly comment: string } {
   const lines = splitLines(text)
   const { words, comment, wordsEnd } = scanCommand(lines, 0)
-  return { command: [words, ...lines.slice(wordsEnd)].join('\n'), comment }
+  const rest = lines.slice(wordsEnd).map(createLineReader(lines[0] ?? ''))
+  return { command: [words, ...rest].join('\n'), comment }
 }
 
 function splitLines(text: string): readonly string[] {
@@ -98,14 +101,20 @@ function removePrompt(line: string): string {
   return line.replace(LEADING_PROMPT, '').trimStart()
 }
 
+/** Returns a function that reads a command's later lines. They can have a prompt only if its first line has one. */
+function createLineReader(firstLine: string): (line: string) => string {
+  return LEADING_PROMPT.test(firstLine) ? (line) => line.replace(CONTINUATION_PROMPT, '') : (line) => line
+}
+
 function scanCommand(lines: readonly string[], first: number): ScannedCommand {
+  const readLine = createLineReader(lines[first] ?? '')
   let [words, comment] = ['', '']
   let quote: string | null = null
   let opening: RegExpExecArray | null = null
   let [startsWord, continues] = [true, true]
   let next = first
   while (continues && next < lines.length) {
-    const line = next === first ? removePrompt(lines[next] ?? '') : (lines[next] ?? '')
+    const line = (next === first ? removePrompt : readLine)(lines[next] ?? '')
     const isLast = ++next === lines.length
     let isEscaped = false
     for (let i = 0; i < line.length && comment === ''; i++) {
@@ -130,19 +139,25 @@ function scanCommand(lines: readonly string[], first: number): ScannedCommand {
     if (quote !== null && !isEscaped && !isLast) words += '\n'
   }
   const scanned = { words, comment, hereDocument: null, isOpen: continues, wordsEnd: next, end: next }
-  return opening === null || continues ? scanned : { ...scanned, ...scanHereDocument(lines, next, opening) }
+  return opening === null || continues
+    ? scanned
+    : { ...scanned, ...scanHereDocument(lines, next, readLine, opening) }
 }
 
 function scanHereDocument(
   lines: readonly string[],
   first: number,
+  readLine: (line: string) => string,
   [, dash, quote, quoted, backslash, bare = '']: RegExpExecArray,
 ): Pick<ScannedCommand, 'hereDocument' | 'isOpen' | 'end'> {
   const delimiter = quoted ?? bare
   let last = first
   // Unlike in a shell, the delimiter may be indented, as it often is in a tutorial.
-  while (last < lines.length && lines[last]?.trim() !== delimiter) last++
-  const body = lines.slice(first, last).map((line) => (dash === '-' ? line.replace(/^\t+/, '') : line))
+  while (last < lines.length && readLine(lines[last] ?? '').trim() !== delimiter) last++
+  const body = lines
+    .slice(first, last)
+    .map(readLine)
+    .map((line) => (dash === '-' ? line.replace(/^\t+/, '') : line))
   return {
     hereDocument: { delimiter, isLiteral: quote !== undefined || backslash === '\\', lines: body },
     isOpen: last === lines.length,

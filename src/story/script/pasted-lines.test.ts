@@ -1,9 +1,12 @@
 import { expect, test } from 'vitest'
 
+import { commandName } from '../../etcd/etcdctl/command-spec.ts'
+import { getEtcdctl } from '../../etcd/etcdctl/etcdctl.ts'
 import { StoryError } from '../page/page.ts'
 import { parseStoryLine } from '../page/script-line.ts'
+import { splitLabCommands } from './lab-commands.ts'
 import { parseLabLine, type LabScriptAction } from './lab-script.ts'
-import { parseTerminalLine } from './terminal-line.ts'
+import { parseTerminalLine, validateCommands } from './terminal-line.ts'
 
 /** Returns a line's action or error in a script, in the console and in a story. */
 function parseEverywhere(text: string): readonly (LabScriptAction | string | undefined)[] {
@@ -92,3 +95,29 @@ test('a story’s conditions and tables of logs keep their own syntax', () => {
   expect(parse('$ check\trevision\u00a0> 3')).toMatchObject({ kind: 'check' })
   expect(parse('set logs=a: 1 2; b: 1')).toEqual({ kind: 'set', assignment: 'logs=a: 1 2; b: 1' })
 })
+
+test.each([
+  ['if etcdctl get lock\nthen\netcdctl put city oslo\nelse\netcdctl put pet owl\nfi', 1],
+  ['put a 1\nfor i in 1 2\ndo\netcdctl put k v\ndone', 2],
+  ['kubectl exec etcd-0 -- etcdctl put a 1\netcdctl del a', 1],
+  ['ectdctl put a 1\netcdctl put b 2', 1],
+  ['del a\n  --prefix', 2],
+])('the paste %j has no known command in line %i', (text, line) => {
+  expect(validateCommands(splitLabCommands(text), true)).toContain(
+    `because of line ${line}: there is no verb`,
+  )
+})
+
+test.each(['3.4', '3.5', '3.6', '3.7'] as const)(
+  'a paste may omit etcdctl before each command of %s',
+  (release) => {
+    const lines = [
+      ...getEtcdctl(release).commands().map(commandName),
+      '$ -w json get a',
+      '',
+      '# note',
+      'heal',
+    ]
+    expect(validateCommands(splitLabCommands(lines.join('\n')), true)).toBeNull()
+  },
+)

@@ -34,7 +34,8 @@ export function parseLabScriptHeader(script: string, config: ClusterConfig): Res
     const [verb, ...args] = words.ok
       ? words.value.map((token) => (token.kind === 'word' ? labWordToLiteral(token.word) : token.text))
       : ['?']
-    if (verb === undefined) continue
+    // A valid `export` changes nothing, and the script's parser rejects any other.
+    if (verb === undefined || verb === 'export') continue
     if (verb !== 'set') return ok({ config: current, seed, lines: lineNumber - 1 })
     const error = validateSetArguments(args.map((arg) => arg ?? '$'))
     const next =
