@@ -13,13 +13,11 @@ export interface SpreadsheetRows {
 const DELIMITERS = ['\t', ';', ',']
 /** Matches a header's cell above a column of terms, such as `3` or `Index 3`. */
 const INDEX_CELL = /^(?:(?:log )?(?:index|idx|entry|slot)|log|#|\u7d22\u5f15)?[ _]?(\d+)$/i
-/** Matches a header's cell above the names. Any text that is no server's name, such as a Chinese word, is one too. */
-const NAME_HEADER = /^(?:(?:server|node|member|replica|peer|name|log)s?|id|index(?:es)?|indices|idx|slot):?$/i
+/** Matches a header's cell above the names, such as `server`, `Node ID` or `log/index`, also in Chinese. */
+const NAME_HEADER =
+  /^(?:(?:(?:server|node|member|replica|peer|name|log)s?|id|index(?:es)?|indices|idx|slot|#|\u670d\u52a1\u5668|\u8282\u70b9|\u6210\u5458|\u526f\u672c|\u540d\u79f0|\u540d\u5b57|\u65e5\u5fd7|\u7d22\u5f15)[ _/\\]{0,3}){1,3}:?$/i
 /** Matches the first cell of a comment, a code fence, Excel's hint at the delimiter, or a row of totals. */
 const NO_SERVER = /^(?:#|```|sep=|(?:total|sum|[\u5408\u603b]\u8ba1)$)/i
-const SERVER_NAME = /^\w+ ?(?:\([^()]*\))?:?$/
-/** Matches the names that only a server has, such as `a`, `S1` or `node2 (down)`, and any that ends in a colon. */
-const SURE_NAME = /^[a-z]$|[\d):]$/i
 
 /** Returns the rows of CSV, TSV or semicolon-separated values, or null if the text is none of them. */
 export function parseSpreadsheet(text: string): SpreadsheetRows | null {
@@ -33,20 +31,26 @@ export function parseSpreadsheet(text: string): SpreadsheetRows | null {
   const indexes = listIndexes(rows[first] ?? [])
   const servers = (from: number): readonly Row[] =>
     rows.slice(from).filter(([name = '']) => !NO_SERVER.test(name))
-  const isHeader = NAME_HEADER.test(label) || !SERVER_NAME.test(label)
+  const isHeader = label === '' || NAME_HEADER.test(label) || !hasTerms(rows[first] ?? [])
   // The rows above a header are a title or notes.
   if (indexes !== null && isHeader) return { rows: servers(first + 1), firstIndex: indexes[0] ?? 1 }
-  const isAmbiguous =
-    !label.endsWith(':') && (NAME_HEADER.test(label) || (indexes !== null && !SURE_NAME.test(label)))
+  const isAmbiguous = !label.endsWith(':') && (NAME_HEADER.test(label) || indexes !== null)
   return isAmbiguous ? { rows: servers(first), firstIndex: null } : { rows: servers(0), firstIndex: 1 }
 }
 
-/** Splits a text into trimmed cells, without its empty rows and columns. */
+/** Splits a text into trimmed cells, without its empty rows and columns, and without the asterisks of emphasis. */
 function splitCells(text: string, delimiter: string): readonly Row[] {
   const rows = dsvFormat(delimiter)
     .parseRows(text.replace(/^\uFEFF/, ''))
     // A column with empty cells is often formatted as decimals.
-    .map((row) => row.map((cell) => cell.trim().replace(/^(\d{1,3})[.,]00?$/, '$1')))
+    .map((row) =>
+      row.map((cell) =>
+        cell
+          .replaceAll('*', '')
+          .trim()
+          .replace(/^(\d{1,3})[.,]00?$/, '$1'),
+      ),
+    )
     .filter((row) => row.some((cell) => cell !== ''))
   const used = new Set(rows.flatMap((row) => row.flatMap((cell, column) => (cell === '' ? [] : column))))
   return rows.map((row) =>

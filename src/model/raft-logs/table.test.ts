@@ -55,7 +55,12 @@ test.each([
 
 test.each([
   ['node,3,4\n"a (down, term 8)",2,2\nb,,', 'a (down, term 8): 1 1 2 2; b: 1 1'],
-  ['a,,\nS2,1,2\nS3,1,', 'a:; S2: 1 2; S3: 1'],
+  ['a,,\nS2,1,1\nS3,1,', 'a:; S2: 1 1; S3: 1'],
+  ['a*,1,1,3\nb,1,2', 'a: 1 1 3; b: 1 2'],
+  ['a*:,1,2,3\nb,1,2', 'a: 1 2 3; b: 1 2'],
+  [',1,2,3\na*,1,2,3\nb,1,2', 'a: 1 2 3; b: 1 2'],
+  ['Node ID,1,2\na,1,2', 'a: 1 2'],
+  ['Raft,Index 1,Index 2\na,1,2', 'a: 1 2'],
   ['alice:,1,2\nbob,1,', 'alice: 1 2; bob: 1'],
   ['alice,1,2\nbob,1,', 'Row 1 (alice) could be a header or a server'],
   ['server,1,2,4\na,1,1,1', 'Row 1 (server) could be a header or a server'],
@@ -64,3 +69,10 @@ test.each([
 ])('the spreadsheet %j gives %j', (text, expected) => {
   expect(read(text)).toContain(expected)
 })
+
+test.each(['a*', 'leader for term 3', '领导者', 'i', 'S', 'Q1'])(
+  'a first row of %s and 1, 2, 3 is not guessed',
+  (label) => {
+    expect(read(`${label},1,2,3\nb,1,2\nc,1`)).toMatch(/could be a header or a server.* put a colon after/)
+  },
+)
