@@ -31,14 +31,14 @@ export interface LinkedRun {
 
 /**
  * Returns the run that a URL hash opens. Where the page shows an error and goes on without that key, this fails instead.
- * An unknown key is only a note, unless it may be the misspelled name of the run.
+ * An unknown key is only a note.
  */
 export function findLinkedRun(hash: string): Result<LinkedRun> {
   const { state: url, errors } = parseUrlHash(hash)
   const run = resolveRunFromUrlHash(url)
   const source = storyRefFromUrlHash(url)
   const namesRun = source !== null || run.recording !== DEFAULT_RECORDING
-  const isFatal = ({ why }: UserError): boolean => why !== 'unknown-url-key' || !namesRun
+  const isFatal = ({ why }: UserError): boolean => why !== 'unknown-url-key'
   if (url.page !== null && url.page !== 'playground' && !namesRun) return err('this link names no run')
   const error = [...errors, ...run.errors].find(isFatal)
   if (error !== undefined) return err(formatUserError(error))

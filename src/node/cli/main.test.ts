@@ -241,6 +241,14 @@ test('run ignores a link’s view parameters and warns about unknown ones', asyn
   expect([err, exit]).toEqual([expect.stringContaining('"colour"'), 0])
 })
 
+test('run plays a playground’s link whose only other key is unknown', async () => {
+  const { err, exit } = await etcdscope('run', '#v=1&t=0.2s&utm_source=x')
+  expect([err, exit]).toEqual([
+    expect.stringContaining('"utm_source" in the URL is unknown and was ignored'),
+    0,
+  ])
+})
+
 test('a link to a scene, lesson or exercise runs up to the given step', async () => {
   const opening = await report('run', '#scene=majority-overlap')
   const answer = await report('run', '#scene=majority-overlap&step=2')
