@@ -1,5 +1,4 @@
 import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest'
-import { waitFor } from 'xstate'
 
 import { Rng } from '../../src/base/rng.ts'
 import { readGuide } from '../../src/node/read-guide.ts'
@@ -185,7 +184,7 @@ describe.each([
 test('Play works while a demo is still opening its member', async () => {
   const { session, embed, playFor } = await openEmbed({})
   session.openStory({ kind: 'demo', id: 'revision-history' })
-  await waitFor(session.player, (now) => now.matches('moving'))
+  await new Promise((resolve) => session.player.subscribe((now) => now.matches('moving') && resolve(now)))
   session.pause()
   expect(session.player.getSnapshot().context.isShown).toBe(false)
   embed.play()
@@ -437,7 +436,7 @@ describe('a figure that a URL opens', () => {
     vi.stubGlobal('navigator', { language: 'en' })
     onTestFinished(() => void vi.unstubAllGlobals())
     const to = urlHashToDestination(`${hash}&embed=stage+narration&controls=play`)
-    await session.dispatch({ type: 'openUrl', to, runId: null, isFirst: false })
+    await session.dispatch({ type: 'openUrl', to, runId: null })
   }
 
   test('forgets that the previous one was taken over', async () => {

@@ -176,7 +176,7 @@ function observe(session: Session) {
     status: status.kind,
     view: view.stage,
     route,
-    origin: kept.origin,
+    owner: kept.owner,
     player: [session.player.getSnapshot().value, session.player.getSnapshot().context.index],
     story: [session.story.getSnapshot().phase, session.story.getSnapshot().context.step],
   }

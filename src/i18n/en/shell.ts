@@ -297,8 +297,7 @@ export const showMe = {
   readArticle: 'Read how it works',
   end: 'End the demo',
   'from-demo': 'This is a demo’s cluster.',
-  'from-story': 'This is a story’s cluster.',
-  'from-link': 'This cluster is from a link.',
+  'from-other': 'This cluster is not your own.',
   'from-new': 'This is a new cluster.',
   recent: 'Recent clusters',
   recentMenu: 'Recent clusters…',
@@ -306,9 +305,7 @@ export const showMe = {
   noRecent: 'There is no other cluster yet.',
   recentRun: (p: { members: number; actions: number; seconds: string }) =>
     `${pluralize(p.members, '1 member', `${p.members} members`)}, ${pluralize(p.actions, '1 action', `${p.actions} actions`)}, ${p.seconds} s`,
-  'kept-demo': 'from a demo',
-  'kept-story': 'from a story',
-  'kept-link': 'from a link',
+  'kept-other': 'from a demo, a story or a link',
   back: 'Back to my cluster',
   reset: 'Reset to defaults',
   'not-voter': (p: { member: string }) =>

@@ -11,6 +11,7 @@ import { hasStartedCourse } from '../session/store/progress.ts'
 import { mayUseBrowserStorage, readBrowserStorage } from '../session/store/browser-storage.ts'
 import { urlHashToDestination } from './page-url.ts'
 import { readHistoryRunId, returnToArticle, startRouter } from './router.ts'
+import { shareWorker } from './shared-worker.ts'
 import { waitForWorker } from '../boot/handoff.ts'
 import type { PostedMessage } from '../../model/protocol/posted-message.ts'
 import type { WorkerConnection } from '../session/run/worker-connection.ts'
@@ -41,12 +42,16 @@ export function createSessionFromUrl(
   const first = urlHashToDestination(location.hash)
   const liveRun = findLiveRun(location.hash)
   const texts = loadFirstLanguage(first.view.lang)
+  // Frames get captions, so none may arrive before the texts.
+  const spawn = async () => (await Promise.all([startSimulationWorker(), texts, needed]))[0]
+  // The boot script of a figure shares workers in its own way.
+  const connect = first.url.embed === null ? shareWorker(spawn) : spawn
   const created = createSession({
-    // Frames get captions, so none may arrive before the texts.
-    spawn: async () => (await Promise.all([startSimulationWorker(), texts, needed]))[0],
+    spawn: () => spawn().then(reportFailedChunks),
+    connect: () => connect().then(reportFailedChunks),
     recording: first.recording,
     at: first.at,
-    openedUrl: { to: first, runId: readHistoryRunId() },
+    openedUrl: liveRun ? undefined : { to: first, runId: readHistoryRunId() },
     isPersistent: liveRun === undefined && mayUseBrowserStorage(),
     view: {
       ...first.view,
@@ -121,6 +126,10 @@ async function startSimulationWorker(): Promise<WorkerConnection> {
     boot?.reportLoadFailure()
     throw new Error('This browser could not start the worker that runs the cluster.')
   }
+  return worker
+}
+
+function reportFailedChunks(worker: WorkerConnection): WorkerConnection {
   worker.addEventListener('message', ({ data }: MessageEvent<PostedMessage>) => {
     if (data.kind === 'chunk-failed') boot?.reportLoadFailure()
   })

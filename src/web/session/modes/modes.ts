@@ -1,4 +1,6 @@
-import type { ActorRefFrom, SnapshotFrom } from 'xstate'
+import type { EventFrom, SnapshotFrom } from 'xstate'
+
+import type { ActorView } from '../actor-view.ts'
 
 import { uiModesMachineSetup } from './mode-events.ts'
 
@@ -91,7 +93,7 @@ export const uiModesMachine = uiModesMachineSetup.createMachine({
   },
 })
 
-export type UiModesActor = ActorRefFrom<typeof uiModesMachine>
+export type UiModesActor = ActorView<UiModesSnapshot, EventFrom<typeof uiModesMachine>>
 export type UiModesSnapshot = SnapshotFrom<typeof uiModesMachine>
 
 export type PlaybackMode = 'paused' | 'playing' | 'scrubbing' | 'halted'

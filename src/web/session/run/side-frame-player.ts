@@ -3,7 +3,8 @@ import type { StoreApi } from 'zustand/vanilla'
 import { instantOf, type PlayheadTime } from '../../../model/playhead-time.ts'
 import { posAtEndOfInstant } from '../../../model/position.ts'
 import type { PlayheadClock } from '../../../playback/playhead.ts'
-import type { Session } from '../session.ts'
+import type { PlayheadMethods } from '../methods/playhead-methods.ts'
+import type { SessionParts } from '../session-parts.ts'
 import type { AppState } from '../store/app-state.ts'
 import type { WorkerClient } from './worker-client.ts'
 import { FramePlayer } from './frame-player.ts'
@@ -14,11 +15,14 @@ const MAX_CATCH_UP_MICROS = 2_000_000
 /** The speed that is assumed while the main run stands still. */
 const IDLE_SPEED = 0.1
 
+/** The run that another one follows. */
+export type MainRun = PlayheadMethods & Pick<SessionParts, 'store' | 'modes'>
+
 /** Plays the second of two side-by-side runs. It has no pace of its own, and follows the main run in simulated time. */
 export class SideFramePlayer extends FramePlayer {
-  private readonly main: Session
+  private readonly main: MainRun
 
-  constructor(store: StoreApi<AppState>, client: WorkerClient, commands: CommandQueue, main: Session) {
+  constructor(store: StoreApi<AppState>, client: WorkerClient, commands: CommandQueue, main: MainRun) {
     // Only the main run ends playback.
     super(store, main.modes, client, commands, () => undefined)
     this.main = main

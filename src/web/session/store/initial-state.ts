@@ -17,23 +17,23 @@ import { CLUSTER_VIEW } from '../../../model/view.ts'
 export function createInitialAppState(
   view: Partial<UiViewState> = {},
   speed: PlaybackSpeed = 'auto',
-  isLive = false,
+  { isLive = false, startsPrivate = false } = {},
 ): AppState {
   return {
     route: PLAYGROUND_ROUTE,
     visit: 0,
-    run: { ...EMPTY_RUN_STATE, isLive },
+    run: { ...EMPTY_RUN_STATE, isLive, startsPrivate },
     moment: null,
     playback: { speed, pace: { speed: 0, reason: 'paused' } },
     view: { ...DEFAULT_VIEW_STATE, ...view },
     status: { kind: 'loading' },
     isOpeningUrl: false,
-    kept: { id: '', origin: 'new', hasOwnRun: false },
+    kept: { id: '', owner: null, hasOwnRun: false },
     notice: null,
   }
 }
 
-const EMPTY_RUN_STATE: Omit<RunState, 'isLive'> = {
+const EMPTY_RUN_STATE: Omit<RunState, 'isLive' | 'startsPrivate'> = {
   epoch: -1,
   version: 0,
   recording: null,

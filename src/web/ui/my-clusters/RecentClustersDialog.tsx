@@ -28,7 +28,7 @@ export function RecentClustersDialog({ onClose }: { readonly onClose: () => void
       </p>
       <ul>
         {runs.map((run) => {
-          const { origin, recording, userActions, seenTo } = run.value
+          const { owner, recording, userActions, seenTo } = run.value
           const open = (): void => {
             onClose()
             session.returnToRun(run)
@@ -42,8 +42,7 @@ export function RecentClustersDialog({ onClose }: { readonly onClose: () => void
                   seconds: formatSeconds(seenTo, 1),
                 })}{' '}
                 <small>
-                  {(origin === 'demo' || origin === 'story' || origin === 'link') &&
-                    `${t(`showMe.kept-${origin}`)} · `}
+                  {owner === 'other' && `${t('showMe.kept-other')} · `}
                   <SavedTime at={run.savedAt} />
                 </small>
               </button>
