@@ -11,20 +11,17 @@ export async function holdHttpRequests(page: Page, url: string | RegExp): Promis
   return release
 }
 
-/** Delays the page's messages to its simulation until the returned function is called, which resolves to their number. */
+/** Delays the page's messages to its workers until the returned function is called, which resolves to their number. */
 export async function holdWorkerMessages(page: Page): Promise<() => Promise<number>> {
   const hold = await page.evaluateHandle(() => {
-    const post: unknown = Reflect.get(MessagePort.prototype, 'postMessage')
+    const post: unknown = Reflect.get(Worker.prototype, 'postMessage')
     const held: (() => void)[] = []
-    MessagePort.prototype.postMessage = function (this: MessagePort, message: unknown) {
-      const send = (): void => void Reflect.apply(post as () => void, this, [message])
-      // React's scheduler yields by posting null to itself.
-      if (message === null) send()
-      else held.push(send)
-    }
+    Worker.prototype.postMessage = function (this: Worker, ...args: Parameters<Worker['postMessage']>) {
+      held.push(() => Worker.prototype.postMessage.apply(this, args))
+    } as Worker['postMessage']
     return {
       release: () => {
-        Reflect.set(MessagePort.prototype, 'postMessage', post)
+        Reflect.set(Worker.prototype, 'postMessage', post)
         for (const send of held) send()
         return held.length
       },

@@ -100,27 +100,19 @@ async function watchPage(ms: number): Promise<{ readonly stop: () => Promise<rea
 /** Runs in the browser, so it must be self-contained. */
 function trackWorkers(): void {
   const activity = (globalThis.workerActivity ??= { pending: 0, finished: 0 })
-  // A session talks to its page's workers through a port. This counts the requests that await an answer on each.
-  const ports = new WeakMap<MessagePort, number>()
-  const countOn = (port: MessagePort, change: number): void => {
-    ports.set(port, (ports.get(port) ?? 0) + change)
-    activity.pending += change
-  }
+  // A figure talks to its page's workers through ports.
+  const ports = new WeakSet<MessagePort>()
   MessagePort.prototype.postMessage = new Proxy(Reflect.get(MessagePort.prototype, 'postMessage'), {
     apply(post, port: MessagePort, args: [{ kind?: string } | null]) {
-      if (args[0]?.kind === 'request' && !ports.has(port))
+      if (args[0]?.kind === 'request' && !ports.has(port)) {
+        ports.add(port)
         port.addEventListener('message', ({ data }: MessageEvent<{ kind: string }>) => {
-          if (['done', 'failed'].includes(data.kind) && ports.get(port) !== 0) countOn(port, -1)
+          if (['done', 'failed'].includes(data.kind)) activity.pending--
           activity.finished++
         })
-      if (args[0]?.kind === 'request') countOn(port, 1)
+      }
+      if (args[0]?.kind === 'request') activity.pending++
       Reflect.apply(post, port, args)
-    },
-  })
-  MessagePort.prototype.close = new Proxy(Reflect.get(MessagePort.prototype, 'close'), {
-    apply(close, port: MessagePort) {
-      countOn(port, -(ports.get(port) ?? 0))
-      Reflect.apply(close, port, [])
     },
   })
   globalThis.Worker = new Proxy(Worker, {

@@ -3,7 +3,6 @@ import {
   array,
   fallback,
   literal,
-  looseObject,
   nullable,
   number,
   object,
@@ -15,10 +14,9 @@ import {
   unknown,
 } from 'valibot'
 
-import { getOwn } from '../base/get-own.ts'
 import { migratePageRef } from './page-names.ts'
 
-/** Raise it when a change of the stored form cannot be told from its fields, and convert the earlier form in `migrateStoredWork`. */
+/** Raise it when the stored form of a run or a draft changes, and convert the earlier form in `migrateStoredWork`. */
 export const STORED_WORK_VERSION = 1
 
 /** A run or a draft in browser storage. */
@@ -47,24 +45,6 @@ const STORED_WORK = object({
 export function migrateStoredWork(json: unknown): StoredWork | null {
   const parsed = safeParse(STORED_WORK, json)
   return parsed.success ? parsed.output : null
-}
-
-/** The owner that each of release 2.0's origins stands for. */
-const OWNERS: Readonly<Record<string, string | null>> = {
-  own: 'mine',
-  new: null,
-  link: 'other',
-  demo: 'other',
-  story: 'other',
-  page: 'other',
-}
-
-/** Returns the value of a stored run in today's form. Release 2.0 wrote an `origin` in place of `owner` and `isInPage`. */
-export function migrateKeptRun(json: unknown): unknown {
-  const parsed = safeParse(looseObject({ origin: string() }), json)
-  if (!parsed.success) return json
-  const { origin, ...run } = parsed.output
-  return { ...run, owner: getOwn(OWNERS, origin), isInPage: origin === 'page' }
 }
 
 /**

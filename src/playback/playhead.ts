@@ -33,8 +33,7 @@ export class Playhead {
   private pacedBy: ActivityLog | null = null
   private options = FREE_PLAY_PACING
   private rested: SimMicros | null = null
-  /** The user's factor on the automatic pace. `setTempo` changes it. */
-  userTempo = 1
+  private userTempo = 1
   /** A temporary factor on the automatic pace, to reach an awaited position sooner. */
   boost = 1
 

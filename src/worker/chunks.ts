@@ -62,6 +62,7 @@ const COMMAND_CHUNKS: {
     config.dataDirs !== undefined && 'dirs',
   ],
   'open-member': ({ opened }) => [opened !== null && 'storage'],
+  park: () => [],
   seek: () => [],
   'pick-request': () => [],
   'catch-up': () => [],

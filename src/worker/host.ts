@@ -35,6 +35,7 @@ import {
 import type { QueryHandlers } from './query-handler.ts'
 import type { WorkerQueries, WorkerQuery } from '../model/protocol/queries.ts'
 import type { RequestMessage } from '../base/request-client.ts'
+import { ParkedRuns } from './run/parked-runs.ts'
 import { ReadAhead } from './run/read-ahead.ts'
 import { advanceWithinBudget } from './run/load-budget.ts'
 import type { TakeWarmRun } from './warm-up.ts'
@@ -71,6 +72,7 @@ export class WorkerHost {
   private readonly options: WorkerHostOptions
   private run: SeekableRun | null = null
   private undoHistory: UndoHistory | null = null
+  private readonly parked = new ParkedRuns()
   private readonly readAhead: ReadAhead
   /** The member that the inside view shows, or null. */
   private opened: OpenedMember | null = null
@@ -170,6 +172,9 @@ export class WorkerHost {
     if (run === null || undoHistory === null) return err({ why: 'no-run' })
     if (run.live !== null && !LIVE_COMMANDS.has(message.kind)) return err({ why: 'live-run' })
     switch (message.kind) {
+      case 'park':
+        this.parked.add(message.id, run)
+        return ok(null)
       case 'catch-up':
         return this.catchUp(run, message.to)
       case 'seek':
@@ -198,12 +203,13 @@ export class WorkerHost {
    * error the current run is kept.
    */
   private load(request: WorkerRequest<'load'>): WorkerResult<'load'> {
-    const { recording, undo, branches = NO_BRANCHES, opened = null, playedTo = 0 } = request
+    const { recording, undo, branches = NO_BRANCHES, opened = null, playedTo = 0, parkedAs } = request
     const start = request.at ?? posAtEndOfInstant(0)
-    const replayed = this.replay(request, start)
+    const parked = parkedAs === undefined ? null : this.parked.take(parkedAs)
+    const replayed = parked === null ? this.replay(request, start) : ok(parked)
     if (!replayed.ok) return replayed
     const run = replayed.value
-    if (playedTo > start.at) run.moveTo(start)
+    if (run === parked || playedTo > start.at) run.moveTo(start)
     if (request.story === 'taken-over') takeOverStory(run, start, this.chunks.line)
     const again = this.run !== null && sameInputs(this.run.recording, recording)
     this.run = run

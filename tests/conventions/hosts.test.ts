@@ -18,7 +18,7 @@ const ALLOWED = {
   'session/story/story-actor.ts': 'hands those settings to the compiler and the loader',
   'session/url/format-url.ts': 'writes the settings',
   'session/url/parse-url.ts': 'reads the settings',
-  'session/url/open-url.ts': 'opens no panel in a figure',
+  'session/url/plan-url.ts': 'opens no panel in a figure',
   'session/url/session-link.ts': 'links to a figure as it is now',
   'ui/embed/EmbedCaption.tsx': 'reserves room for the captions of the clip',
 }

@@ -107,18 +107,13 @@ const LESSON = { kind: 'lesson', id: 'votes' } as const
 const WAYS_BACK: Readonly<Record<string, readonly ((session: Session) => unknown)[]>> = {
   'closing it': [(s) => s.closeStory()],
   'a second demo': [() => driver.openDemo('compaction'), (s) => s.closeStory()],
-  'taking it over': [(s) => s.act(crash('n1')), (s) => s.returnToRun()],
-  'a take-over and a second demo': [
-    (s) => s.act(crash('n1')),
-    () => driver.openDemo('compaction'),
-    (s) => s.closeStory(),
-  ],
-  'Reset during it': [(s) => s.resetRun(), (s) => s.returnToRun()],
+  'taking it over': [(s) => s.act(crash('n1')), (s) => s.closeStory()],
+  'Reset during it': [(s) => s.resetRun(), (s) => s.closeStory()],
   'a take-over and a lesson': [
     (s) => s.act(crash('n1')),
     (s) => s.openStory(LESSON),
     (s) => s.closeStory(),
-    (s) => s.returnToRun(),
+    (s) => s.closeStory(),
   ],
 }
 
@@ -143,7 +138,7 @@ describe.each([
       await session.settled()
     }
     expect(observeScreen()).toEqual(before)
-    expect(state().kept.owner).toBe('mine')
+    expect(state().kept.origin).toBe('own')
     await session.redo()
     expect(session.recording().inputs).toHaveLength(3)
     for (let i = 0; i < 3; i++) await session.undo()
@@ -163,6 +158,7 @@ test('a lesson gives back the reader’s run, with what can be redone', async ()
   expect(session.recording().inputs).toHaveLength(3)
 })
 
+// Learn always closes the opened member.
 test.each<[string, (session: Session) => unknown]>([
   ['a lesson', (s) => [s.openStory(LESSON), s.sendToPlayer({ type: 'NEXT' }), s.closeStory()]],
   ['Learn', (s) => [s.navigate(LEARN_ROUTE), s.navigate(PLAYGROUND_ROUTE)]],
@@ -225,6 +221,7 @@ describe('opened files', () => {
         type: 'openUrl',
         to: urlHashToDestination(hash),
         runId: id,
+        isFirst: false,
       })
     expect(observeScreen()).toEqual(before)
   })
@@ -254,6 +251,8 @@ test('the reader’s run outlasts a crash of the worker during a demo', async ()
   const before = observeScreen().run
   await driver.openDemo('commit')
   session.store.setState({ status: { kind: 'halted', message: '', at: 0, recording: null } })
+  session.closeStory()
+  await session.restart()
   await session.dispatch({ type: 'closeStory', to: undefined })
   expect(observeScreen().run).toEqual(before)
 })

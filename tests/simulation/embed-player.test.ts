@@ -1,4 +1,5 @@
 import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest'
+import { waitFor } from 'xstate'
 
 import { Rng } from '../../src/base/rng.ts'
 import { readGuide } from '../../src/node/read-guide.ts'
@@ -184,7 +185,7 @@ describe.each([
 test('Play works while a demo is still opening its member', async () => {
   const { session, embed, playFor } = await openEmbed({})
   session.openStory({ kind: 'demo', id: 'revision-history' })
-  await new Promise((resolve) => session.player.subscribe((now) => now.matches('moving') && resolve(now)))
+  await waitFor(session.player, (now) => now.matches('moving'))
   session.pause()
   expect(session.player.getSnapshot().context.isShown).toBe(false)
   embed.play()
@@ -436,7 +437,7 @@ describe('a figure that a URL opens', () => {
     vi.stubGlobal('navigator', { language: 'en' })
     onTestFinished(() => void vi.unstubAllGlobals())
     const to = urlHashToDestination(`${hash}&embed=stage+narration&controls=play`)
-    await session.dispatch({ type: 'openUrl', to, runId: null })
+    await session.dispatch({ type: 'openUrl', to, runId: null, isFirst: false })
   }
 
   test('forgets that the previous one was taken over', async () => {

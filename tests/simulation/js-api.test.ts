@@ -10,7 +10,7 @@ import { until } from '../support/until.ts'
 import { createTestRecording } from '../support/runs.ts'
 import { driveSession } from '../support/session-driver.ts'
 import { parseUrlHash } from '../../src/web/session/url/parse-url.ts'
-import { findReplayMismatch } from '../../src/web/session/url/open-url.ts'
+import { findReplayMismatch } from '../../src/web/session/url/apply-url.ts'
 
 let session: Session | null = null
 afterEach(() => session?.dispose())

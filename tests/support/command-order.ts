@@ -176,7 +176,7 @@ function observe(session: Session) {
     status: status.kind,
     view: view.stage,
     route,
-    owner: kept.owner,
+    origin: kept.origin,
     player: [session.player.getSnapshot().value, session.player.getSnapshot().context.index],
     story: [session.story.getSnapshot().phase, session.story.getSnapshot().context.step],
   }

@@ -297,7 +297,8 @@ export const showMe = {
   readArticle: 'Read how it works',
   end: 'End the demo',
   'from-demo': 'This is a demo’s cluster.',
-  'from-other': 'This cluster is not your own.',
+  'from-story': 'This is a story’s cluster.',
+  'from-link': 'This cluster is from a link.',
   'from-new': 'This is a new cluster.',
   recent: 'Recent clusters',
   recentMenu: 'Recent clusters…',
@@ -305,7 +306,9 @@ export const showMe = {
   noRecent: 'There is no other cluster yet.',
   recentRun: (p: { members: number; actions: number; seconds: string }) =>
     `${pluralize(p.members, '1 member', `${p.members} members`)}, ${pluralize(p.actions, '1 action', `${p.actions} actions`)}, ${p.seconds} s`,
-  'kept-other': 'from a demo, a story or a link',
+  'kept-demo': 'from a demo',
+  'kept-story': 'from a story',
+  'kept-link': 'from a link',
   back: 'Back to my cluster',
   reset: 'Reset to defaults',
   'not-voter': (p: { member: string }) =>

@@ -109,9 +109,13 @@ export interface RunCommands {
        * that at once, at `at`.
        */
       story?: 'staged' | 'taken-over'
+      /** The ID under which `park` may have kept this run. Otherwise it is replayed. */
+      parkedAs?: string
     }
     response: Pos
   }
+  /** Keeps the simulated run in memory while others are loaded, so that returning to it is quick. Only the latest few stay. */
+  park: { request: { id: string }; response: null }
   /**
    * Reports the storage of the `opened` member from now on, or of none, and paces playback for that view. The worker resets to `at`.
    */

@@ -231,24 +231,10 @@ function listen<K extends ApiEvent['event']>(
     throw new Error(`The event must be one of ${PUBLIC_API_EVENT_NAMES.join(', ')}.`)
   const emit = listener as (e: ApiEvent) => void
   if (eventName === 'lessonStep') return listenToLessons(session, emit)
-  if (eventName === 'ready') return listenToReady(session, emit)
   return session.store.subscribe((state, before) => {
     for (const event of apiEventsForStateChange(before, state)) {
       if (event.event === eventName) emit(event)
     }
-  })
-}
-
-/** Calls the listener once the page has started, opened another URL or restarted. A story or a run that is loaded later does not count. */
-function listenToReady({ store }: Session, emit: (e: ApiEvent) => void): () => void {
-  let isDue = !selectIsReady(store.getState())
-  return store.subscribe((state, before) => {
-    const isRestarting =
-      state.kept.id === before.kept.id && before.status.kind !== 'loading' && state.status.kind === 'loading'
-    isDue ||= state.isOpeningUrl || isRestarting
-    if (!isDue || !selectIsReady(state)) return
-    isDue = false
-    emit({ event: 'ready' })
   })
 }
 
@@ -273,6 +259,7 @@ function currentLessonStep({ story }: Session): { readonly lesson: string; reado
 /** Returns the public API events that a change of app state emits. */
 function apiEventsForStateChange(before: AppState, after: AppState): readonly ApiEvent[] {
   const out: ApiEvent[] = []
+  if (!selectIsReady(before) && selectIsReady(after)) out.push({ event: 'ready' })
   if (after.status !== before.status && after.status.kind === 'halted') {
     out.push({ event: 'error', message: `The simulation stopped: ${after.status.message}.` })
   }
@@ -298,8 +285,7 @@ function apiEventsForStateChange(before: AppState, after: AppState): readonly Ap
  */
 function hasMovedForward(before: AppState, after: AppState): boolean {
   if (before.moment === null || after.moment === null) return false
-  if (before.kept.id !== after.kept.id || before.run.recording?.seed !== after.run.recording?.seed)
-    return false
+  if (before.run.recording?.seed !== after.run.recording?.seed) return false
   return comparePos(before.moment.pos, after.moment.pos) < 0
 }
 

@@ -11,7 +11,6 @@ import { hasStartedCourse } from '../session/store/progress.ts'
 import { mayUseBrowserStorage, readBrowserStorage } from '../session/store/browser-storage.ts'
 import { urlHashToDestination } from './page-url.ts'
 import { readHistoryRunId, returnToArticle, startRouter } from './router.ts'
-import { shareWorker } from './shared-worker.ts'
 import { waitForWorker } from '../boot/handoff.ts'
 import type { PostedMessage } from '../../model/protocol/posted-message.ts'
 import type { WorkerConnection } from '../session/run/worker-connection.ts'
@@ -42,16 +41,12 @@ export function createSessionFromUrl(
   const first = urlHashToDestination(location.hash)
   const liveRun = findLiveRun(location.hash)
   const texts = loadFirstLanguage(first.view.lang)
-  // Frames get captions, so none may arrive before the texts.
-  const spawn = async () => (await Promise.all([startSimulationWorker(), texts, needed]))[0]
-  // The boot script of a figure shares workers in its own way.
-  const connect = first.url.embed === null ? shareWorker(spawn) : spawn
   const created = createSession({
-    spawn: () => spawn().then(reportFailedChunks),
-    connect: () => connect().then(reportFailedChunks),
+    // Frames get captions, so none may arrive before the texts.
+    spawn: async () => (await Promise.all([startSimulationWorker(), texts, needed]))[0],
     recording: first.recording,
     at: first.at,
-    openedUrl: liveRun ? undefined : { to: first, runId: readHistoryRunId() },
+    openedUrl: { to: first, runId: readHistoryRunId() },
     isPersistent: liveRun === undefined && mayUseBrowserStorage(),
     view: {
       ...first.view,
@@ -126,10 +121,6 @@ async function startSimulationWorker(): Promise<WorkerConnection> {
     boot?.reportLoadFailure()
     throw new Error('This browser could not start the worker that runs the cluster.')
   }
-  return worker
-}
-
-function reportFailedChunks(worker: WorkerConnection): WorkerConnection {
   worker.addEventListener('message', ({ data }: MessageEvent<PostedMessage>) => {
     if (data.kind === 'chunk-failed') boot?.reportLoadFailure()
   })

@@ -44,16 +44,13 @@ export function startRouter(session: Session, first: UrlDestination): void {
     current = latest = to
     synced = null
     store.setState({ isOpeningUrl: true })
-    const runId = readHistoryRunId()
-    const isReady = isFirst ? session.opened() : session.dispatch({ type: 'openUrl', to, runId })
+    const isReady = session.dispatch({ type: 'openUrl', to, runId: readHistoryRunId(), isFirst })
     const isUntouched = watchUserInput()
     await isReady.finally(() => {
       if (latest === to) store.setState({ isOpeningUrl: false })
     })
     // The URL stays as it was typed, unless it has opened a kept run, or the user or a script changed something while it was loading.
-    const { run, kept } = store.getState()
-    const isAsTyped = isUntouched() && !hasActions(run) && kept.id !== runId
-    const inputs = isAsTyped ? urlInputs(screen()) : []
+    const inputs = isUntouched() && !hasActions(store.getState().run) ? urlInputs(screen()) : []
     if (current !== to) return
     synced = inputs
     schedule()

@@ -1,36 +1,55 @@
 import { createActor } from 'xstate'
+import { createStore } from 'zustand/vanilla'
 
+import { WorkerClient } from './run/worker-client.ts'
+import type { WorkerConnection } from './run/worker-connection.ts'
+import type { Recording } from '../../model/recording/recording.ts'
+import type { AppState, UiViewState } from './store/app-state.ts'
+import { createInitialAppState } from './store/initial-state.ts'
+import { FramePlayer } from './run/frame-player.ts'
+import { SideFramePlayer } from './run/side-frame-player.ts'
+import { uiModesMachine } from './modes/modes.ts'
+import { NoticePublisher } from './notice-publisher.ts'
+import { createStepPlayer } from './steps/step-player.ts'
+import { WorkerRunManager } from './run/run-manager.ts'
+import type { StoryActor } from './story/story-state.ts'
+import { formatSessionLink } from './url/session-link.ts'
+import type { Session } from './session.ts'
+import { createStoryActor } from './story/story-actor.ts'
+import { createTourMethods, type TourState } from './tour.ts'
+import { createPlayheadMethods } from './methods/playhead-methods.ts'
+import { createViewHandlers, createViewStateMethods } from './methods/view-methods.ts'
+import { createPageNavigator } from './pages/navigation.ts'
+import { syncOpenedMember } from './run/open-member.ts'
 import type { PlaybackSpeed } from '../../playback/playhead.ts'
+import { createLiveRunControls } from './run/live-run.ts'
+import { pauseAtRunEnd, startModes, syncFramesWithMode } from './modes/mode-effects.ts'
+import { createWorkerMethods } from './methods/worker-methods.ts'
+import { createEmbedPlayer } from './embed/embed-player.ts'
 import { createCommandMethods } from './commands/command-methods.ts'
 import { CommandQueue } from './commands/command-queue.ts'
+import type { CommandHandlers } from './commands/command.ts'
 import { handleCommand } from './commands/handle-command.ts'
-import { createNavigator } from './pages/navigation.ts'
-import { PLAYGROUND_ROUTE } from './pages/route.ts'
-import { followActor, followMethods, followStore, listSessions, screenMachine } from './pages/screen.ts'
-import { createRunSession, type Opening, type RunSession } from './run-session.ts'
-import type { WorkerConnection } from './run/worker-connection.ts'
-import type { FirstRun } from './session-parts.ts'
-import type { Session } from './session.ts'
-import type { UiViewState } from './store/app-state.ts'
-import { createTourMethods, type TourState } from './tour.ts'
-import { applyUrl, toUrlOpening } from './url/open-url.ts'
-import { formatSessionLink } from './url/session-link.ts'
+import { createPlanHandlers } from './commands/plan-handlers.ts'
+import { createPlayheadHandlers } from './commands/playhead-handlers.ts'
+import { createRunHandlers } from './commands/run-handlers.ts'
+import type { FirstRun, SessionParts } from './session-parts.ts'
+import { replayRow } from './steps/replay.ts'
+import { applyUrl } from './url/apply-url.ts'
 import type { UrlDestination } from './url/url-destination.ts'
 import { createKeptRun, identify } from './work/kept-run.ts'
-import { KeptRuns } from './work/kept-runs.ts'
+import { RunKeeper } from './work/run-keeper.ts'
+import { readCapabilities } from './capabilities.ts'
 
 export interface SessionOptions extends FirstRun {
-  /** Starts a worker. */
   readonly spawn: () => Promise<WorkerConnection>
-  /** Connects a run to a worker that it may share with the page's other runs. By default, each run spawns its own. */
-  readonly connect?: () => Promise<WorkerConnection>
   readonly view: Partial<UiViewState>
   readonly tour?: Partial<TourState>
   /** If true, `recording` is not opened. A feature opens the run with `session.live`. */
   readonly isLive?: boolean
   readonly play: boolean
   /** The URL that `recording` comes from, and the run of its history entry. A kept run may then open in its place. */
-  readonly openedUrl?: { readonly to: UrlDestination; readonly runId: string | null } | undefined
+  readonly openedUrl?: { readonly to: UrlDestination; readonly runId: string | null }
   /** Whether the reader's runs are kept in browser storage. */
   readonly isPersistent?: boolean
   readonly speed?: PlaybackSpeed
@@ -43,102 +62,122 @@ export interface SessionOptions extends FirstRun {
 }
 
 /**
- * Opens a page's first run, and returns the `Session` that follows whichever run is on screen. It is usable at once; the
- * store's `status` reports when it is ready.
+ * Creates a session and starts a worker with the recording. The session is usable at once; the store's `status` reports
+ * when it is ready.
  */
 export function createSession(options: SessionOptions): Session {
-  const { isLive = false, openedUrl, view, speed } = options
-  const runs = new KeptRuns(options.isPersistent ?? false)
-  const shown = (): RunSession => screen.getSnapshot().context.shown
+  const { mainSession, isLive = false } = options
+  const store = createStore<AppState>(() => createInitialAppState(options.view, options.speed, isLive))
+  const modes = mainSession?.modes ?? createActor(uiModesMachine)
+  const client = new WorkerClient({
+    onReset: (reset) => frames.receiveReset(reset),
+    onFrames: (batch) => frames.receiveFrames(batch),
+    onCrash: (crash) => {
+      run.halt(crash, frames.micros())
+      if (mainSession === undefined) modes.send({ type: 'HALT' })
+    },
+  })
   let isLoading = true
-  // One queue orders the commands of all sessions, and hands each to the one that is on screen in its turn.
   const commands: CommandQueue = new CommandQueue({
-    handle: (command, sender) =>
-      handleCommand(shown(), { ...shown().handlers, ...navigator.handlers }, command, sender),
+    handle: (command, sender) => handleCommand(parts, handlers, command, sender),
     isLoading: () => isLoading,
   })
-  const shared = {
-    commands,
-    runs,
-    isLive,
-    connect: options.connect ?? options.spawn,
-    main: options.mainSession,
-  }
-  const open = (opening: Opening): RunSession => {
-    const session = createRunSession(shared, opening)
-    if (opening.url !== undefined) applyUrl(session, opening.url)
-    return session
-  }
-  const first = open(
-    openedUrl === undefined
-      ? {
-          route: PLAYGROUND_ROUTE,
-          run: identify(createKeptRun(null, options.recording, options.at, options.play)),
-          view,
-          speed,
-        }
-      : { ...toUrlOpening(openedUrl.to, openedUrl.runId, runs), view },
-  )
-  first.enter()
-  const screen = createActor(screenMachine, { input: first }).start()
-  const store = followStore(screen, (session) => session.store)
-  const story = followActor(screen, (session) => session.story)
+  const frames: FramePlayer =
+    mainSession === undefined
+      ? new FramePlayer(store, modes, client, commands, (why) => pauseAtRunEnd(modes, story, notices, why))
+      : new SideFramePlayer(store, client, commands, mainSession)
+  const notices = new NoticePublisher(store)
+  const run: WorkerRunManager = new WorkerRunManager(client, options.spawn, store, notices)
+  const recording = (): Recording => store.getState().run.recording ?? first.value.recording
+  const core = { store, modes, commands, client, run, frames, notices }
+  const player = createStepPlayer(core)
+  const story: StoryActor = createStoryActor({ ...core, player })
+  const parts: SessionParts = { ...core, player, story }
+  const keeper = new RunKeeper(parts, options.isPersistent ?? false)
+  const first =
+    options.openedUrl === undefined
+      ? identify(createKeptRun('new', options.recording, options.at, options.play))
+      : keeper.findForUrl(options.openedUrl.to, options.openedUrl.runId)
+
+  const stopFollowingModes = syncFramesWithMode(parts)
+  const stopWatchingPresence = mainSession === undefined ? startModes(modes, options.play) : () => undefined
+  const stopFollowingView = syncOpenedMember(parts)
   const methods = createCommandMethods(store, commands.dispatch)
-  const tourMethods = createTourMethods({ store, story }, isLive, () => methods.resetRun(), options.tour)
-  const { leaveApp } = options
-  const navigator = createNavigator({
-    screen,
-    runs,
-    tour: tourMethods.tour,
-    createRunSession: open,
-    leaveApp,
-  })
+  const tourMethods = createTourMethods(parts, isLive, () => methods.resetRun(), options.tour)
+  const navigation = createPageNavigator(parts, keeper, options.leaveApp)
+  const { embed, handlers: embedHandlers, stop: stopEmbedPlayer } = createEmbedPlayer(parts, options)
+  const handlers: CommandHandlers = {
+    ...createRunHandlers(parts, first.value),
+    ...createPlanHandlers(parts),
+    ...createPlayheadHandlers(parts),
+    ...createViewHandlers(store),
+    ...navigation.handlers,
+    ...embedHandlers,
+    sendToStory: ({ event }) => story.send(event),
+    sendToPlayer: ({ event }) => player.send(event),
+    replay: ({ row }) => replayRow(parts, row),
+    openUrl: (fields) =>
+      applyUrl(
+        {
+          ...parts,
+          tour: tourMethods.tour,
+          navigate: navigation.navigateToUrl,
+          keeper,
+        },
+        fields,
+      ),
+  }
   const updateLoading = (): void => {
     const wasLoading = isLoading
     isLoading = store.getState().status.kind === 'loading' || story.getSnapshot().phase === 'loading'
     if (isLoading !== wasLoading) commands.wake()
   }
+  const syncPace = (): void => frames.setPace(readCapabilities(parts).pace)
+  syncPace()
+  store.subscribe(syncPace)
+  story.subscribe(syncPace)
   store.subscribe(updateLoading)
   story.subscribe(updateLoading)
   commands.actor.start()
+  player.start()
+  story.start()
+  if (!isLive) void keeper.start(first)
 
   const session: Session = {
     store,
-    story,
     commands: commands.actor,
-    modes: followActor(screen, ({ modes }) => modes),
-    player: {
-      ...followActor(screen, ({ player }) => player),
-      ...followMethods(screen, ({ player: { playedShare, hasMotion } }) => ({ playedShare, hasMotion })),
-    },
-    embed: {
-      ...followMethods(screen, ({ embed }) => embed),
-      status: followStore(screen, ({ embed }) => embed.status),
-    },
-    live: first.live,
-    runs: {
-      listRecent: () => runs.listRecent().filter(({ id }) => id !== store.getState().kept.id),
-      hasPrivateRun: () => runs.hasPrivateRun(),
-      save: () => shown().keeper.save(),
-    },
+    modes,
+    story,
+    player,
+    live: createLiveRunControls(parts),
+    embed,
+    runs: keeper,
     ...methods,
     ...tourMethods,
-    ...followMethods(screen, (one) => one.methods),
-    // A caller may outlive its page, as grading does, so a query that has lost its session goes to the next one.
-    query: async (query) => {
-      const asked = shown()
-      const response = await asked.methods.query(query)
-      return !response.ok && response.error.why === 'no-worker' && asked !== shown()
-        ? session.query(query)
-        : response
-    },
+    ...createPlayheadMethods(parts),
+    ...createViewStateMethods(parts),
+    ...createWorkerMethods(parts),
     settled: () => commands.whenIdle(),
-    storyParent: navigator.storyParent,
+    storyParent: navigation.storyParent,
+    frame: (nowMs) => frames.frame(nowMs),
     spawnWorker: () => options.spawn(),
-    link: (at) => formatSessionLink(session, options.pageUrl, session.currentPos(), at),
+    showNotice: (tone, text, more) => notices.show(tone, text, more),
+    showError: (error) => notices.showError(error),
+    dismissNotice: () => notices.dismiss(),
+    link: (at) => formatSessionLink(session, options.pageUrl, frames.currentPos(), at),
+    recording,
+    traceHash: () => store.getState().moment?.hash ?? '',
     dispose: () => {
       commands.stop()
-      for (const one of listSessions(screen.getSnapshot().context)) one.dispose()
+      keeper.stop()
+      stopWatchingPresence()
+      stopFollowingView()
+      stopEmbedPlayer()
+      stopFollowingModes()
+      story.stop()
+      player.stop()
+      if (mainSession === undefined) modes.stop()
+      client.disconnect()
     },
   }
   return session

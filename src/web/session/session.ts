@@ -4,9 +4,8 @@ import type { Pos } from '../../model/position.ts'
 import type { WorkerConnection } from './run/worker-connection.ts'
 import type { Recording } from '../../model/recording/recording.ts'
 import type { UserError } from '../../model/errors/user-error.ts'
-import type { ActorView } from './actor-view.ts'
-import type { StepMachineEvent, StepMachineState, StepPlayer } from './steps/step-machine.ts'
-import type { AppState, KeptRun, Notice } from './store/app-state.ts'
+import type { StepPlayer } from './steps/step-machine.ts'
+import type { AppState, Notice } from './store/app-state.ts'
 import type { UiModesActor } from './modes/modes.ts'
 import type { PlayheadMethods } from './methods/playhead-methods.ts'
 import type { StoryActor } from './story/story-state.ts'
@@ -17,13 +16,12 @@ import type { WorkerMethods } from './methods/worker-methods.ts'
 import type { EmbedPlayer } from './embed/embed-player.ts'
 import type { CommandActor } from './commands/command-machine.ts'
 import type { CommandMethods } from './commands/command-methods.ts'
-import type { Saved } from './work/work-store.ts'
+import type { RunKeeper } from './work/run-keeper.ts'
 import type { PageSpec } from './pages/pages.ts'
 
 /**
  * The single interface through which pointer, keyboard, URL and scripts control playback and the worker. Components
- * call its methods and read its store and its machines, but never write to them directly. All of them stand for those of
- * the `RunSession` on screen, and subscriptions move on with it.
+ * call its methods and read its store and its machines, but never write to them directly.
  */
 export interface Session
   extends CommandMethods, PlayheadMethods, TourMethods, ViewStateMethods, WorkerMethods {
@@ -38,26 +36,16 @@ export interface Session
    */
   readonly story: StoryActor
   /** The state machine that plays steps. Components read it with `useStepSelector`. */
-  readonly player: ActorView<StepMachineState, StepMachineEvent> &
-    Pick<StepPlayer, 'playedShare' | 'hasMotion'>
+  readonly player: StepPlayer
   /** The player behind an embed's control bar. For use only with the capability `hasControlBar`. */
   readonly embed: EmbedPlayer
   /** The reader's runs. `returnToRun` opens one. */
-  readonly runs: {
-    /** Lists the runs with the reader's work in them, newest first, except the one on screen. */
-    listRecent(): readonly Saved<KeptRun>[]
-    /** Returns whether a reload would lose a run, because it comes from opened files. */
-    hasPrivateRun(): boolean
-    /** Saves the run on screen now. */
-    save(): void
-  }
+  readonly runs: Pick<RunKeeper, 'listRecent' | 'hasPrivateRun' | 'save'>
   /** For use only if `run.isLive`. */
   readonly live: LiveRunControls
 
   /** Resolves once no command is queued or in flight, and the page has loaded or has failed to. */
   settled(): Promise<void>
-  /** Resolves once the screen shows all that its URL names, ahead of any waiting command. */
-  opened(): Promise<void>
   /** Returns the labels of the page that generated the open story, which `closeStory` returns to, if one did. */
   storyParent(): PageSpec['storyParent']
 

@@ -92,14 +92,13 @@ export function createPageWindow(host: WindowHost): { window: PageWindow; close:
         return url
       }
     },
-    MessageChannel: function () {
-      const port = {}
-      return { port1: port, port2: port }
-    },
     Worker: function (url: URL) {
       // Until a canvas has been painted, the stage shows the same marks as SVG.
       if (url.pathname.includes('paint-worker')) return { addEventListener() {}, postMessage() {} }
-      return startWorker(host)
+      const thread = createInProcessWorker(host.delay)
+      host.onWorker(thread)
+      thread.start()
+      return thread.worker
     },
   }
   for (const [name, value] of Object.entries(stubs))
@@ -110,23 +109,6 @@ export function createPageWindow(host: WindowHost): { window: PageWindow; close:
   window.document.documentElement.dataset.etcdscope = 'loading'
   window.document.body.innerHTML = '<div id="root"></div>'
   return { window, close: () => happy.happyDOM.close() }
-}
-
-/** Starts an in-process worker. As in `src/worker/main.ts`, a port that is sent to it gets a host of its own. */
-function startWorker(host: WindowHost): Worker {
-  const thread = createInProcessWorker(host.delay)
-  host.onWorker(thread)
-  thread.start()
-  const postMessage = (message: unknown, [port]: readonly MessagePort[] = []): void => {
-    if (port === undefined) return thread.worker.postMessage(message)
-    const own = startWorker(host)
-    own.addEventListener('message', (event) => port.onmessage?.(event))
-    Object.assign(port, {
-      postMessage: (sent: unknown) => own.postMessage(sent),
-      close: () => own.terminate(),
-    })
-  }
-  return Object.assign(Object.create(thread.worker) as Worker, { postMessage })
 }
 
 let compiled: { readonly names: readonly string[]; readonly run: (...globals: unknown[]) => void } | undefined

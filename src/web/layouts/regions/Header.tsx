@@ -47,9 +47,9 @@ export function Header({
   const isSimple = useIsSimpleLayout()
   const isLive = useIsLive()
   const other = useApp(selectOtherCluster)
-  // On phones, a title or the way back needs the logo's room. The way back from a demo also needs that of the links.
+  // On phones, a title or the way back needs the logo's room. The way back from a demo or a story also needs that of the links.
   const hasLogo = !phone || (!isStory && !isLive && other === null)
-  const hasLinks = !phone || other !== 'demo'
+  const hasLinks = !phone || (other !== 'demo' && other !== 'story')
   const canShare = !isSimple && !isLive
   const linkTo = (page: PageName) => ({
     href: `#${formatHashParams({ page })}`,

@@ -5,6 +5,7 @@ import {
   selectSideBySideRun,
   isClusterHiddenByQuiz,
   isStoryLoading,
+  getStoryMode,
 } from '../../session/story/story-state.ts'
 import { lazyComponent } from '../../ui/kit/lazy-component.tsx'
 import { ClientsOnlyStage } from '../../ui/stage/ClientsOnlyStage.tsx'
@@ -25,7 +26,7 @@ const SideBySideStages = lazyComponent(async () => (await import('./SideBySideSt
 export function StageBody() {
   return (
     <ErrorBoundary fallback={<Playback />}>
-      <StageContent key={useApp(({ kept }) => kept.id)} />
+      <StageContent />
     </ErrorBoundary>
   )
 }
@@ -44,10 +45,11 @@ function StageContent() {
   if (!isLoading && !hasLoaded) setHasLoaded(true)
   const { hasControlBar, captionAuthor } = useCapabilities()
   const shown = useApp(({ moment }) => moment !== null) && (hasLoaded || !hasControlBar)
-  // Until a story has loaded its own run, the session has another.
+  // Hide the previous run while a story is loading. The playground keeps its stage for a demo.
   const isPreviousRun = useStorySelector(
     (now) =>
       isStoryLoading(now) &&
+      getStoryMode(now.context) !== 'demo' &&
       !now.context.hasAppeared &&
       now.context.story?.task == null &&
       !now.context.resumes,

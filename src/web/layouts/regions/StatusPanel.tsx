@@ -1,4 +1,4 @@
-import { useEffect, useState, type ReactNode } from 'react'
+import { useState, type ReactNode } from 'react'
 
 import { withHashParams } from '../../../base/hash-params.ts'
 import { useLiveMode } from '../../ui/kit/use-live-mode.ts'
@@ -15,12 +15,18 @@ import styles from './StatusPanel.module.css'
  */
 export function SimulationStatusMessage() {
   const t = useT()
+  const live = useLiveMode()
   const status = useApp((state) => state.status)
   switch (status.kind) {
     case 'ready':
       return null
     case 'loading':
-      return <LoadingMessage />
+      return (
+        <div className={styles.loading} role="status" aria-live={live}>
+          <b>{t('shell.tagline')}</b>
+          {t('loading.starting')}
+        </div>
+      )
     case 'failed':
       return (
         <StatusAlert
@@ -48,27 +54,6 @@ export function SimulationStatusMessage() {
         <HaltedAlert message={status.message} at={formatSimTime(status.at)} recording={status.recording} />
       )
   }
-}
-
-/** The milliseconds after which a run that is still loading says so. Most are there sooner. */
-const LOADING_DELAY_MS = 500
-
-function LoadingMessage() {
-  const t = useT()
-  const live = useLiveMode()
-  const [isLate, setLate] = useState(false)
-  useEffect(() => {
-    const timer = setTimeout(() => setLate(true), LOADING_DELAY_MS)
-    return () => clearTimeout(timer)
-  }, [])
-  return (
-    isLate && (
-      <div className={styles.loading} role="status" aria-live={live}>
-        <b>{t('shell.tagline')}</b>
-        {t('loading.starting')}
-      </div>
-    )
-  )
 }
 
 /** Opens the URL's run without its position, and without the fingerprint that was taken there. */

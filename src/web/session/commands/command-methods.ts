@@ -127,7 +127,7 @@ export interface CommandMethods {
   /** Opens a story with one of its paragraphs in view, as a search result does. That alone changes no progress. */
   lookUp(source: StoryUrlRef, step: number, place: ParagraphPlace): void
   /**
-   * Leaves the story or the demo, and returns to the page and the run from which it was opened.
+   * Leaves the story, or the cluster of a demo that the user has taken over, and restores the run that it replaced.
    * @param to Defaults to the page that the story was opened from, or to Learn if it was opened by its URL.
    */
   closeStory(to?: Route): void

@@ -92,8 +92,8 @@ interface CommandFields {
   /** Continues the story's run in the playground, from the displayed moment. */
   exploreStory: object
   closeStory: { to: Route | undefined }
-  /** `runId` is the run of the URL's history entry. */
-  openUrl: { to: UrlDestination; runId: string | null }
+  /** `isFirst` is true at page load, when the session already has the URL's run. `runId` is the run of its history entry. */
+  openUrl: { to: UrlDestination; runId: string | null; isFirst: boolean }
   returnToRun: { run: IdentifiedRun | undefined }
 
   'embed.play': object
@@ -190,7 +190,7 @@ export interface CommandOutcome {
   /** The output of each line that it has run. That of a watched line resolves once playback has shown it. */
   readonly outputs?: readonly Promise<LineOutput>[]
   /** The lines of the script that it has loaded. */
-  readonly scriptLines?: readonly ScriptLineOutput[] | undefined
+  readonly scriptLines?: readonly ScriptLineOutput[]
 }
 
 /** Queues a command, by default as the page's own. Resolves when it has been handled. */

@@ -7,6 +7,7 @@ import type { Name } from '../../../model/name.ts'
 import { type Pos, posAtEndOfInstant } from '../../../model/position.ts'
 import type { Input } from '../../../model/input/input.ts'
 import type { LineOutput } from '../../../model/protocol/queries.ts'
+import type { WorkerResult } from '../../../model/protocol/messages.ts'
 import { parseRecording } from '../../../model/recording/recording-parse.ts'
 import { formatUserError } from '../../../model/errors/user-error-text.ts'
 import type { UserError } from '../../../model/errors/user-error.ts'
@@ -23,7 +24,7 @@ import { changeView } from '../store/change-view.ts'
 
 /** Creates the handlers of the commands that change the run. They report errors as a notice. */
 export function createRunHandlers(parts: SessionParts, first: FirstRun) {
-  const { store, frames, run, modes, notices } = parts
+  const { store, client, frames, run, modes, notices } = parts
   const watchedLines = new WatchedLines(parts)
   let sentForm: ClientFormFields | null = null
   /** Hides the invitation to act once the user has done so. */
@@ -80,7 +81,13 @@ export function createRunHandlers(parts: SessionParts, first: FirstRun) {
     }
     return { outputs: [Promise.all(outputs).then(joinOutputs)] }
   }
-  const handlers = {
+  const playScript = async (recording: unknown, script: string): Promise<WorkerResult<'play-script'>> => {
+    const parsed = parseRecording(recording)
+    if (!parsed.ok) return err({ why: 'bad-recording', problem: parsed.error })
+    await run.opened()
+    return client.request({ kind: 'play-script', recording: parsed.value, script })
+  }
+  return {
     act: ({ inputs }) => act(...inputs),
     writeSample: ({ member }) => sendRequest(nextSampleWrite(store.getState()), member),
     readSample: ({ member, serializable }) =>
@@ -113,6 +120,13 @@ export function createRunHandlers(parts: SessionParts, first: FirstRun) {
       else run.reportIfError(await run.request({ kind: 'undo', at: frames.currentPos(), input: null }))
     },
     redo: async () => void run.reportIfError(await run.request({ kind: 'redo' })),
+    load: async ({ recording, at, options, script }): Promise<CommandOutcome> => {
+      if (script === undefined) return run.load(recording, at, options).then(() => ({}))
+      const played = run.reportIfError(await playScript(recording, script))
+      if (!played.ok) return {}
+      await run.load(played.value.recording, played.value.end, options)
+      return { scriptLines: played.value.results }
+    },
     restart: async () => {
       const { status, run: shown } = store.getState()
       const died = status.kind === 'halted' ? status.recording : null
@@ -125,26 +139,6 @@ export function createRunHandlers(parts: SessionParts, first: FirstRun) {
       if (store.getState().status.kind === 'ready') modes.send({ type: 'RESTART' })
     },
   } satisfies Partial<CommandHandlers>
-  return { ...handlers, stopWatching: () => watchedLines.interrupt() }
-}
-
-/** Validates the recording of a `load` command, and plays its script, if it has one. Null after it has shown an error. */
-export async function prepareLoad(
-  { client, run, notices }: SessionParts,
-  { recording, at, script }: Omit<Command<'load'>, 'type'>,
-): Promise<(FirstRun & Pick<CommandOutcome, 'scriptLines'>) | null> {
-  const parsed = parseRecording(recording)
-  if (!parsed.ok) {
-    notices.showError({ why: 'bad-recording', problem: parsed.error })
-    return null
-  }
-  if (script === undefined) return { recording: parsed.value, at }
-  await run.opened()
-  const played = run.reportIfError(
-    await client.request({ kind: 'play-script', recording: parsed.value, script }),
-  )
-  if (!played.ok) return null
-  return { recording: played.value.recording, at: played.value.end, scriptLines: played.value.results }
 }
 
 /** Returns the output of a line that could not be run. */

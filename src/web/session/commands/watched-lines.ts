@@ -32,11 +32,6 @@ export class WatchedLines {
     return Math.max(0, ...ends)
   }
 
-  /** Ends the lines that are playing, as a rewind does. */
-  interrupt(): void {
-    for (const line of this.playing) line.forecast = null
-  }
-
   /** Plays a line that the worker has just run, and resolves to its output at its end. */
   watch(text: string, forecast: LineForecast, isRecorded: boolean): Promise<LineOutput> {
     const { modes, frames, player, commands } = this.parts
@@ -63,7 +58,7 @@ export class WatchedLines {
         subscription.unsubscribe()
         this.playing.delete(line)
         if (this.playing.size === 0 && modes.getSnapshot().context.playsOnlyFor === 'script')
-          modes.send({ type: 'PAUSE' })
+          void commands.dispatch({ type: 'pause' })
         allowSleep()
         resolve(line.forecast === null ? INTERRUPTED : toOutput(line.forecast))
       }

@@ -14,7 +14,7 @@ import { getDetailLevel, isAttemptingTask } from '../story/story-state.ts'
 import { isPlayingOrHidden } from '../modes/modes.ts'
 import { createEmbedSlider } from './embed-slider.ts'
 import { findLatestStory } from '../story/story-machine.ts'
-import { dropLaterActions } from '../story/take-over.ts'
+import { createTakeOverCommand } from '../story/take-over.ts'
 import { changeView } from '../store/change-view.ts'
 
 /**
@@ -131,7 +131,7 @@ export function createEmbedPlayer(deps: SessionParts, start: FirstRun) {
     changeView(store, {
       detail: hasLayer(detail, 'list') || hasLayer(detail, 'log') ? detail : FULL_DETAIL_LEVEL,
     })
-    await dropLaterActions(deps, recording, at, isStory)
+    await commands.perform(createTakeOverCommand(recording, at, isStory))
     if (store.getState().view.motion === 'full') modes.send({ type: 'PLAY' })
   }
 
@@ -197,9 +197,10 @@ export function createEmbedPlayer(deps: SessionParts, start: FirstRun) {
     modes.send({ type: 'PLAY' })
   }
 
-  // The modes and the commands may outlive this session.
-  const subscriptions = settings === null ? [] : [modes.subscribe(publish), commands.actor.subscribe(publish)]
+  // A side-by-side session shares the modes of the main one, so it must unsubscribe when it ends.
+  const subscription = settings === null ? null : modes.subscribe(publish)
   if (settings !== null) {
+    commands.actor.subscribe(publish)
     player.subscribe(publish)
     // In free play, the dots move as the slider's span grows.
     frames.onAdvance(publish)
@@ -235,5 +236,5 @@ export function createEmbedPlayer(deps: SessionParts, start: FirstRun) {
     startOver: () => send({ type: 'embed.startOver' }),
     playSolution: () => send({ type: 'embed.playSolution' }),
   }
-  return { embed, handlers, stop: () => subscriptions.forEach((one) => one.unsubscribe()) }
+  return { embed, handlers, stop: () => subscription?.unsubscribe() }
 }

@@ -9,7 +9,7 @@ import type { SessionParts } from '../session-parts.ts'
  * Starts the machine and sends it the user's interactions. Returns a function that stops the latter. Of two side-by-side
  * sessions, only the main one does this.
  */
-export function startModes(modes: UiModesActor & { start(): void }, play: boolean): () => void {
+export function startModes(modes: UiModesActor, play: boolean): () => void {
   modes.start()
   if (play) modes.send({ type: 'PLAY' })
   return watchPresence({

@@ -1,6 +1,4 @@
-import type { EventFrom, SnapshotFrom } from 'xstate'
-
-import type { ActorView } from '../actor-view.ts'
+import type { ActorRefFrom, SnapshotFrom } from 'xstate'
 
 import { uiModesMachineSetup } from './mode-events.ts'
 
@@ -93,7 +91,7 @@ export const uiModesMachine = uiModesMachineSetup.createMachine({
   },
 })
 
-export type UiModesActor = ActorView<UiModesSnapshot, EventFrom<typeof uiModesMachine>>
+export type UiModesActor = ActorRefFrom<typeof uiModesMachine>
 export type UiModesSnapshot = SnapshotFrom<typeof uiModesMachine>
 
 export type PlaybackMode = 'paused' | 'playing' | 'scrubbing' | 'halted'

@@ -21,7 +21,7 @@ test('the steps of a story share a history entry, but stories and playlists do n
   expect(parseRoute(urls[0]!)).toEqual({ ...route, step: 2 })
 })
 
-test('another page leaves the opened member as it is, and Reset keeps only the seed and the settings', async () => {
+test('another page closes the opened member, and Reset keeps only the seed and the settings', async () => {
   driver = await driveSession({ ...SMALL, view: { stage: createView('inside', 'n1') } })
   const { session } = driver
   await session.setTraffic(true)
@@ -29,7 +29,7 @@ test('another page leaves the opened member as it is, and Reset keeps only the s
   expect(selectIsTrafficOn(state())).toBe(true)
   for (const page of ['learn', 'learn', 'playground'] as const) session.navigate({ page })
   await session.settled()
-  expect([state().visit, state().view.stage.member]).toEqual([2, 'n1'])
+  expect([state().visit, state().view.stage.member]).toEqual([2, null])
   await session.resetRun()
   expect([state().visit, selectIsTrafficOn(state()), driver.session.canStartTour()]).toEqual([
     3,

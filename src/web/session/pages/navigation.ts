@@ -1,308 +1,261 @@
-/** Goes from page to page. A page with another run gets a new session, or the one that has been waiting for it. */
-import type { StoreApi } from 'zustand/vanilla'
-
 import { getTranslator } from '../../../i18n/translator.ts'
-import { FULL_DETAIL_LEVEL } from '../../../model/frames/layers.ts'
 import type { Pos } from '../../../model/position.ts'
-import { withNormalTimeouts } from '../../../model/recording/config.ts'
 import {
-  createPlaygroundRecording,
   DEFAULT_RECORDING,
   PLAYGROUND_START_POS,
+  createPlaygroundRecording,
 } from '../../../model/recording/default-recordings.ts'
+import { withNormalTimeouts } from '../../../model/recording/config.ts'
 import { findTakeOver, type Recording } from '../../../model/recording/recording.ts'
-import { readCapabilities } from '../capabilities.ts'
-import type { Command, CommandHandlers, CommandOutcome } from '../commands/command.ts'
-import { prepareLoad } from '../commands/run-handlers.ts'
-import { isPlayingOrHidden } from '../modes/modes.ts'
-import type { Opening, RunSession } from '../run-session.ts'
-import {
-  type IdentifiedRun,
-  isRunPrivate,
-  type KeptWhatIf,
-  type RunOwner,
-  type UiViewState,
-} from '../store/app-state.ts'
-import { changeView } from '../store/change-view.ts'
-import { getStoryCaptionAt } from '../story/story-position.ts'
-import { takeOverStory } from '../story/take-over.ts'
-import type { TourState } from '../tour.ts'
-import { applyUrl, toUrlOpening } from '../url/open-url.ts'
-import { pickUrlSettings } from '../url/url-keys.ts'
-import { createKeptRun, identify } from '../work/kept-run.ts'
-import type { KeptRuns } from '../work/kept-runs.ts'
-import { toLoadArguments } from '../work/run-keeper.ts'
-import { createWhatIfRun } from '../work/what-if.ts'
-import { getPage, isDemoRoute, isPlaygroundRoute, type PageSpec, routeToStoryPage } from './pages.ts'
+import { FULL_DETAIL_LEVEL } from '../../../model/frames/layers.ts'
+import type { ParagraphPlace } from '../../../story/guide/passages.ts'
 import { LEARN_ROUTE, PLAYGROUND_ROUTE, type Route } from './route.ts'
-import { canWait, followActor, getRunId, listSessions, type Screen } from './screen.ts'
-import { showPage, type StoryEntry } from './show-page.ts'
+import { type IdentifiedRun, type RunOrigin, type UiViewState, isRunPrivate } from '../store/app-state.ts'
+import { bringsOwnRun, routeToStoryPage, type PageSpec, getPage, isDemoRoute } from './pages.ts'
+import type { SessionParts } from '../session-parts.ts'
+import type { CommandHandlers } from '../commands/command.ts'
+import { CLUSTER_VIEW } from '../../../model/view.ts'
+import { readCapabilities } from '../capabilities.ts'
+import { takeOverStory } from '../story/take-over.ts'
+import { changeView } from '../store/change-view.ts'
+import { createKeptRun, identify } from '../work/kept-run.ts'
+import { createWhatIfRun } from '../work/what-if.ts'
+import type { RunKeeper } from '../work/run-keeper.ts'
 
-interface NavigatorDeps {
-  readonly screen: Screen
-  readonly runs: KeptRuns
-  readonly tour: StoreApi<TourState>
-  readonly createRunSession: (opening: Opening) => RunSession
-  /** Goes back to the page outside the app that has opened the story. Returns false if none has. */
-  readonly leaveApp: (() => boolean) | undefined
-}
-
-/** The page from which the reader has opened a story, or several in a row. */
+/** The screen from which the user opened a story. */
 interface StoryOrigin {
   readonly route: Route
+  /** The ID of the playground's run at the time. */
+  readonly runId: string | undefined
+  readonly onReturn?: (() => void) | undefined
+  /** The story that `openStory` opened. A URL may have replaced it since. */
   readonly storyId?: string
-  /** Called if the reader goes from there straight back to this session. */
-  readonly onReturn?: { readonly session: RunSession; readonly call: () => void } | undefined
 }
 
-/** Creates the handlers of the commands that change the page. `app/router.ts` records each change in the browser's history. */
-export function createNavigator({ screen, runs, tour, createRunSession, leaveApp }: NavigatorDeps) {
-  const shown = (): RunSession => screen.getSnapshot().context.shown
-  const state = () => shown().store.getState()
-  const playsByDefault = (): boolean => state().view.motion === 'full'
-  /** A figure keeps its session until its URL changes, because its control bar starts over in it. */
-  const isFigure = (): boolean => !readCapabilities(shown()).canNavigate
+/**
+ * Changes the top-level page. `app/router.ts` records each change in the URL and the browser history.
+ * @param leaveApp Goes back to the page outside the app that has opened the story. Returns false if none has.
+ */
+export function createPageNavigator(parts: SessionParts, keeper: RunKeeper, leaveApp?: () => boolean) {
+  const { store, frames, modes, story, player, commands, notices } = parts
   let origin: StoryOrigin | null = null
 
-  /** The runs of the demos that the reader has taken over, which closing another demo passes over. */
-  const demoRunIds = new Set<string>()
-  /** The sessions that have been on screen and have not been disposed of. */
-  const sessions = new Set([shown()])
+  /** Whether the run is that of a recorded story. It must not outlive the story, outside of which nothing locks it. */
+  let hasRecordedRun = false
 
-  /** Disposes of the sessions that are neither on screen nor waiting, except one. */
-  const disposeOfOthers = (except?: RunSession): void => {
-    const kept = [...listSessions(screen.getSnapshot().context), except]
-    for (const session of sessions) if (!kept.includes(session) && sessions.delete(session)) session.dispose()
+  /** Shows a new run in the playground, and plays it from `at`, or from the start. */
+  const startRun = (from: RunOrigin, recording: Recording, at: Pos | null): Promise<void> => {
+    const plays = store.getState().view.motion === 'full'
+    keeper.setAside()
+    showPage(PLAYGROUND_ROUTE, 'new-run')
+    const loaded = keeper.open(identify(createKeptRun(from, recording, at, plays)))
+    if (plays) modes.send({ type: 'PLAY' })
+    return loaded
   }
 
-  /** Puts a session on screen, with the settings that outlive a run. */
-  const show = (next: RunSession, isNewEntry: boolean, display = pickDisplay(state().view)): void => {
-    const { visit, isOpeningUrl } = state()
-    shown().leave()
-    next.frames.continueFrom(shown().frames)
-    next.store.setState({ visit: visit + Number(isNewEntry), isOpeningUrl })
-    changeView(next.store, display)
-    next.enter()
-    sessions.add(next)
-    screen.send({ type: 'SHOW', session: next })
-    if (state().route.page === 'story') return
-    if (origin?.onReturn?.session === next) origin.onReturn.call()
-    origin = null
+  /** Shows a kept run in the playground, with its view. After a crash, that has to wait until there is a worker again. */
+  const showKeptRun = async (run: IdentifiedRun | undefined, cause?: 'url'): Promise<void> => {
+    const { route, status, kept } = store.getState()
+    if (status.kind === 'halted')
+      return kept.origin === 'page'
+        ? takeOverRun(isDemoRoute(route) ? 'demo' : 'story')
+        : showPage(PLAYGROUND_ROUTE)
+    // The run that is left keeps its history entry.
+    if (cause !== 'url' && isSameHistoryEntry(route, PLAYGROUND_ROUTE))
+      store.setState(({ visit }) => ({ visit: visit + 1 }))
+    if (!isDemoRoute(route)) showPage(PLAYGROUND_ROUTE, cause)
+    await keeper.resume(run)
+    await keeper.restoreView(run)
+    const { logsEnd, line } = store.getState().view
+    showPage(PLAYGROUND_ROUTE, cause)
+    // A page normally opens without these.
+    changeView(store, { logsEnd, line })
   }
 
-  const showWaiting = (...how: Parameters<typeof show>): void => {
-    show(...how)
-    disposeOfOthers()
+  /** The browser has already made the history entry of a `url`. A `new-run` always gets one. A `take-over` keeps the steps of the action that caused it. */
+  const showPage = (route: Route, cause?: 'url' | 'new-run' | 'take-over', lookup?: ParagraphPlace): void => {
+    const isNewRun = cause === 'new-run'
+    if (isNewRun) hasRecordedRun = false
+    if (bringsOwnRun(route)) keeper.setAside()
+    if (cause !== 'take-over') player.send({ type: 'CLOSE' })
+    store.setState(({ route: from, visit, view }) => ({
+      route,
+      visit: isNewRun || (cause !== 'url' && !isSameHistoryEntry(from, route)) ? visit + 1 : visit,
+      view: {
+        ...view,
+        storyDialog: lookup?.dialog ?? null,
+        ...(cause !== 'url' && { slide: null }),
+        logsEnd: null,
+        ...entryView(route),
+        ...(isNewRun && { detail: FULL_DETAIL_LEVEL }),
+      },
+    }))
+    if (route.page === 'playground' && route.demo !== undefined)
+      return story.send({ type: 'OPEN', ...route.demo, lookup })
+    if (route.page !== 'story') return story.send({ type: 'LEAVE' })
+    modes.send({ type: 'FORGET_PAUSE' })
+    const { source, step, resumes, author } = route
+    story.send({ type: 'OPEN', source, step, resumes, student: author, lookup })
   }
 
-  /** Opens a new session. If the worker rejects a run for the playground, the previous session comes back and shows why. */
-  const open = async (opening: Opening, isNewEntry: boolean): Promise<CommandOutcome> => {
-    const fallback = isPlaygroundRoute(opening.route) ? shown() : undefined
-    const next = createRunSession({ ...opening, view: { ...pickDisplay(state().view), ...opening.view } })
-    show(next, isNewEntry, {})
-    disposeOfOthers(fallback)
-    await next.commands.settle()
-    const { status } = next.store.getState()
-    if (status.kind === 'failed' && status.error !== null && fallback !== undefined && shown() === next) {
-      show(fallback, false)
-      fallback.notices.showError(status.error)
-    }
-    disposeOfOthers()
-    const { notice } = state()
-    return notice === null ? {} : { notice }
+  const openDemo = (route: Route, cause?: 'url', lookup?: ParagraphPlace): void => {
+    if (store.getState().status.kind === 'halted') return
+    showPage(route, cause, lookup)
+    notices.dismiss()
+    player.send({ type: 'SPEED', speed: 'auto' })
+    if (cause !== 'url') modes.send({ type: store.getState().view.motion === 'full' ? 'PLAY' : 'PAUSE' })
   }
 
-  /** Changes the page of the session on screen. */
-  const turnTo = (route: Route, entry?: StoryEntry): void => {
-    if (!isSameHistoryEntry(state().route, route)) shown().store.setState({ visit: state().visit + 1 })
-    changeView(shown().store, { slide: null })
-    showPage(shown(), route, entry)
+  /** Returns the run from which the reader has opened a demo, or several in a row. */
+  const findRunBeforeDemo = (): IdentifiedRun | undefined => keeper.findLast((from) => from !== 'demo')
+
+  /** Closes a demo, or leaves the cluster of one that the user has taken over. */
+  const closeDemo = async (cause?: 'url'): Promise<void> => {
+    if (readCapabilities(parts).canNavigate) await showKeptRun(findRunBeforeDemo(), cause)
+    else await navigate(PLAYGROUND_ROUTE)
   }
 
-  const findSession = (id: string | null | undefined): RunSession | undefined =>
-    listSessions(screen.getSnapshot().context).find((one) => canWait(one) && getRunId(one) === id)
-
-  /** Shows a kept run in the playground, or without one the default cluster. */
-  const returnTo = async (run: IdentifiedRun | undefined, isNewEntry = true): Promise<void> => {
-    const waiting = findSession(run?.id)
-    if (waiting !== undefined) return showWaiting(waiting, isNewEntry)
-    const fresh = createKeptRun(null, DEFAULT_RECORDING, PLAYGROUND_START_POS, playsByDefault())
-    await open({ route: PLAYGROUND_ROUTE, run: run ?? identify(fresh) }, isNewEntry)
+  /** Goes on in the playground with the run of the open story or demo. */
+  const takeOverRun = (from: RunOrigin, cause?: 'take-over'): void => {
+    keeper.adopt(from)
+    showPage(PLAYGROUND_ROUTE, cause)
   }
 
-  /** Plays another run in the playground, in the view and at the speed of the one on screen. */
-  const replaceRun = async (run: IdentifiedRun, more: Partial<Opening> = {}, isNewEntry = true) => {
-    const { view, playback, run: left } = state()
-    if (left.isLive) {
-      shown().notices.showError({ why: 'live-run' })
-      return {}
-    }
-    if (isFigure()) return replaceFigureRun(run)
-    // These can name a private key or member, which must not reach the new run's URL.
-    const unnamed = isRunPrivate(state()) && { selection: null, serverLog: null }
-    const carried = { ...view, ...unnamed, detail: FULL_DETAIL_LEVEL, slide: null, ...more.view }
-    return open({ route: PLAYGROUND_ROUTE, run, speed: playback.speed, ...more, view: carried }, isNewEntry)
-  }
-
-  const replaceFigureRun = async ({ value }: IdentifiedRun): Promise<CommandOutcome> => {
-    const { player, run, modes, store } = shown()
-    player.send({ type: 'CLOSE' })
-    turnTo(PLAYGROUND_ROUTE)
-    changeView(store, { detail: FULL_DETAIL_LEVEL })
-    if (value.isPlaying) modes.send({ type: 'PLAY' })
-    if (await run.load(...toLoadArguments(value))) setWhatIf(value.whatIf)
-    return {}
-  }
-
-  /** Records whether the run that has replaced a figure's is a what-if. */
-  const setWhatIf = (whatIf?: KeptWhatIf): void =>
-    shown().store.setState(({ kept }) => ({ kept: { ...kept, whatIf } }))
-
-  const startRun = (owner: RunOwner, recording: Recording, at: Pos | null) =>
-    replaceRun(identify(createKeptRun(owner, recording, at, playsByDefault())))
-
-  const navigate = async (route: Route, entry: StoryEntry = {}): Promise<void> => {
-    const { route: from } = state()
-    const isPlayground = isPlaygroundRoute(route)
-    // The run of a recorded story must not outlive it, because nothing else locks it.
-    if (isFigure() && isPlayground && readCapabilities(shown()).isRunRecorded)
-      return void (await startRun(null, DEFAULT_RECORDING, PLAYGROUND_START_POS))
-    if (isFigure()) {
-      shown().player.send({ type: 'CLOSE' })
-      if (isPlayground) return turnTo(route)
-      setWhatIf()
-      shown().modes.send({ type: 'FORGET_PAUSE' })
-      if (isDemoRoute(route)) shown().player.send({ type: 'SPEED', speed: 'auto' })
-      return turnTo(route, entry)
-    }
-    const isNewEntry = !isSameHistoryEntry(from, route)
-    if (!isNewEntry && route.page !== 'story' && !isDemoRoute(route)) return turnTo(route)
-    if (isPlayground) return isDemoRoute(from) ? closeDemo() : returnTo(runs.findLast())
-    const { context } = shown().story.getSnapshot()
-    const previousLayers = getStoryCaptionAt(context.story, context)?.layers
-    // A page that brings its own run later, or shows none, needs no more than a cluster at rest.
-    const at = getPage(route.page).run === 'preview' ? PLAYGROUND_START_POS : null
-    const run = identify(createKeptRun('other', DEFAULT_RECORDING, at, playsByDefault()))
-    await open({ route, run, entry: { previousLayers, ...entry } }, isNewEntry)
-  }
-
-  const closeDemo = (isNewEntry = true): Promise<void> =>
-    isFigure()
-      ? navigate(PLAYGROUND_ROUTE)
-      : returnTo(
-          runs.findLast(({ id }) => !demoRunIds.has(id)),
-          isNewEntry,
-        )
-
-  /** Turns a demo that the reader has interrupted into free play on its cluster, and reports one that has failed to load. */
+  /** Turns a demo that the user has interrupted into free play on its cluster, and reports one that has failed to load. */
   const endStoppedDemo = async (): Promise<void> => {
-    const { phase, context } = shown().story.getSnapshot()
+    const { phase, context } = story.getSnapshot()
     if (context.source?.kind !== 'demo') return
-    demoRunIds.add(state().kept.id)
-    if (phase === 'takenOver') return context.hasAppeared ? turnTo(PLAYGROUND_ROUTE) : closeDemo()
-    if (phase !== 'failed' || isFigure()) return
+    if (phase === 'takenOver') return context.hasAppeared ? takeOverRun('demo', 'take-over') : closeDemo()
+    if (phase !== 'failed' || !readCapabilities(parts).canNavigate) return
     // With a new history entry, Back would open the demo again, and fail again.
-    await closeDemo(false)
-    shown().notices.showError({ why: 'message', text: context.problem ?? '' })
+    await closeDemo('url')
+    notices.showError({ why: 'message', text: context.problem ?? '' })
   }
-  followActor(screen, ({ story }) => story).subscribe(({ phase, context }) => {
+
+  /** Brings back the playground's run after a page that had its own. */
+  const leavePageRun = async (): Promise<void> => {
+    const { kept, status } = store.getState()
+    hasRecordedRun = false
+    if (kept.origin !== 'page') return
+    if (status.kind === 'halted') keeper.adopt('story')
+    else await keeper.resume(keeper.findLast())
+    if (bringsOwnRun(store.getState().route)) keeper.setAside()
+  }
+
+  const navigate = async (route: Route, cause?: 'url'): Promise<void> => {
+    if (isDemoRoute(route)) return openDemo(route, cause)
+    const { route: from, kept } = store.getState()
+    const { run } = getPage(route.page)
+    const isPlayground = run === 'user' && kept.origin === 'page'
+    // The URL's plan loads its run.
+    if (cause === 'url' && (run === 'user' || run === 'preview')) return showPage(route, cause)
+    // A figure has no other run to return to.
+    if (isPlayground && !readCapabilities(parts).canNavigate && !hasRecordedRun) return takeOverRun('new')
+    if (isPlayground) return showKeptRun(isDemoRoute(from) ? findRunBeforeDemo() : keeper.findLast())
+    if (isDemoRoute(from) && run === 'none') {
+      const before = findRunBeforeDemo()
+      await keeper.resume(before)
+      await keeper.restoreView(before)
+    }
+    showPage(route, cause)
+    if (from.page !== 'story' && route.page === 'story')
+      origin =
+        route.resumes || keeper.findLast() === undefined ? null : { route: LEARN_ROUTE, runId: undefined }
+    if (run === 'none' || (run === 'preview' && hasRecordedRun)) await leavePageRun()
+  }
+
+  // The player moves between steps, and the story machine resolves a playlist to its first story.
+  story.subscribe(({ phase, context }) => {
     if (context.source?.kind === 'demo' && (phase === 'takenOver' || phase === 'failed'))
-      shown().commands.followUp(endStoppedDemo)
+      commands.followUp(endStoppedDemo)
+    const { route } = store.getState()
+    const { source, step } = context
+    if (context.story !== null) hasRecordedRun = context.story.session !== undefined
+    if (route.page === 'story' && source !== null && (source !== route.source || step !== route.step))
+      store.setState({ route: { ...route, source, step } })
+  })
+
+  // The first run that is loaded after a story shows whether the user has returned to where they were.
+  store.subscribe(({ route, run: { recording }, kept }, before) => {
+    if (origin === null || route.page === 'story' || recording === before.run.recording) return
+    const from = origin
+    origin = null
+    if (route.page === from.route.page && kept.id === from.runId) from.onReturn?.()
   })
 
   const storyParent = (): PageSpec['storyParent'] => {
-    const { route } = state()
+    const { route } = store.getState()
     if (route.page !== 'story' || route.source.id !== origin?.storyId) return undefined
     return getPage(origin.route.page).storyParent
   }
 
-  const returnToRun = async ({ run: chosen }: Omit<Command<'returnToRun'>, 'type'>): Promise<void> => {
-    const run = chosen ?? runs.findOwn() ?? runs.findLast(({ value }) => value.owner === null)
-    if (isFigure() && run !== undefined) return void (await replaceFigureRun(run))
-    await returnTo(run && runs.protect(run))
-    if (run === undefined || !('isOutdated' in run) || run.isOutdated !== true) return
-    const text = getTranslator(state().view.lang)('shell.outdatedRun')
-    shown().notices.show('info', text, { staysUntilAction: true })
-  }
-
   const handlers = {
-    navigate: ({ route }) => {
-      const isEntering = route.page === 'story' && state().route.page !== 'story'
-      if (isEntering) origin = { route: LEARN_ROUTE }
-      return navigate(route)
+    navigate: ({ route }) => navigate(route),
+    openStory: async ({ source, step, onReturn, lookup }) => {
+      const route = routeToStoryPage(source, step)
+      if (isDemoRoute(route)) return openDemo(route, undefined, lookup)
+      if (store.getState().route.page === 'story') return navigate(route)
+      if (isDemoRoute(store.getState().route)) await closeDemo()
+      const { route: from, kept } = store.getState()
+      origin = { route: from, runId: kept.id, onReturn, storyId: source.id }
+      showPage(route, undefined, lookup)
     },
-    openStory: ({ source, step, onReturn, lookup }) => {
-      const [route, { route: from }] = [routeToStoryPage(source, step), state()]
-      if (route.page === 'story' && from.page !== 'story')
-        origin = {
-          route: isDemoRoute(from) ? PLAYGROUND_ROUTE : from,
-          storyId: source.id,
-          onReturn: onReturn && { session: shown(), call: onReturn },
-        }
-      return navigate(route, { lookup })
-    },
+    takeOverStory: () => takeOverStory(parts, () => story.send({ type: 'TAKE_OVER', at: frames.clock().at })),
     exploreStory: () =>
-      shown().story.getSnapshot().context.hasAppeared
-        ? takeOverStory(shown(), () => {
-            shown().player.send({ type: 'CLOSE' })
-            turnTo(PLAYGROUND_ROUTE)
-          })
+      story.getSnapshot().context.hasAppeared
+        ? takeOverStory(parts, () => takeOverRun('story'))
         : navigate(PLAYGROUND_ROUTE),
     closeStory: async ({ to }) => {
-      const { route } = state()
-      if (isDemoRoute(route)) return closeDemo()
-      if (route.page !== 'story') return
-      // Other figures have no page to return to.
-      if (isFigure() && storyParent() === undefined) return navigate(PLAYGROUND_ROUTE)
+      const { route, kept } = store.getState()
+      if (isDemoRoute(route) || (route.page === 'playground' && kept.origin === 'demo')) return closeDemo()
+      if (route.page !== 'story' && story.getSnapshot().phase === 'closed') return
+      // Other embeds have no page to return to.
+      if (!readCapabilities(parts).canNavigate && storyParent() === undefined)
+        return navigate(PLAYGROUND_ROUTE)
       if (to === undefined && origin === null && leaveApp?.() === true) return
-      await navigate(to ?? origin?.route ?? LEARN_ROUTE)
+      const [from, last] = [origin, keeper.findLast()]
+      showPage(to ?? from?.route ?? LEARN_ROUTE)
+      await leavePageRun()
+      if (from !== null && to === undefined && !bringsOwnRun(from.route)) await keeper.restoreView(last)
     },
-    openUrl: async ({ to, runId }) => {
-      tour.setState({ isActive: to.isInTour })
-      const display = { ...pickDisplay(state().view), ...pickUrlSettings(to.view, 'display') }
-      const waiting = isPlaygroundRoute(to.route) && findSession(runId)
-      if (waiting) return showWaiting(waiting, false, display)
-      if (!isStepOfOpenStory(to.route, shown()) || to.url.recording !== null) {
-        shown().keeper.save()
-        if (to.route.page === 'story' && state().route.page !== 'story')
-          origin = to.route.resumes || runs.findLast() === undefined ? null : { route: LEARN_ROUTE }
-        return void (await open(toUrlOpening(to, runId, runs), false))
-      }
-      changeView(shown().store, { ...display, selection: to.view.selection, slide: to.url.slide })
-      shown().story.send({ type: 'GO', step: to.route.step })
-      applyUrl(shown(), to)
+    returnToRun: async ({ run: chosen }) => {
+      notices.dismiss()
+      const run = chosen ?? keeper.findOwn() ?? keeper.findLast((from) => from === 'new' || from === 'link')
+      await showKeptRun(run && keeper.protect(run))
+      if (run !== undefined && 'isOutdated' in run && run.isOutdated === true)
+        notices.show('info', getTranslator(store.getState().view.lang)('shell.outdatedRun'), {
+          staysUntilAction: true,
+        })
     },
-    returnToRun,
     whatIf: async ({ change }) => {
-      const next = await createWhatIfRun(shown(), change)
+      const next = await createWhatIfRun(parts, keeper, change)
+      if (next === null) return
+      keeper.setAside()
+      showPage(PLAYGROUND_ROUTE, 'new-run')
+      modes.send({ type: next.value.isPlaying ? 'PLAY' : 'PAUSE' })
+      await keeper.open(next)
       // The answer is in the list.
-      return next === null ? {} : replaceRun(next, { view: { isListOpen: true, selection: null } })
+      changeView(store, { isListOpen: true, selection: null })
     },
-    startRun: ({ recording, at }) => startRun('mine', recording, at ?? null),
+    startRun: ({ recording, at }) => startRun('own', recording, at ?? null),
     resetRun: async () => {
-      const { run, kept } = state()
-      if (run.recording === null) return {}
-      const { seed, config } = run.recording
-      const normal = findTakeOver(run.recording) === null ? config : withNormalTimeouts(config)
-      const fresh = isRunPrivate({ run }) ? DEFAULT_RECORDING : createPlaygroundRecording(seed, normal)
-      return startRun(kept.owner, fresh, PLAYGROUND_START_POS)
-    },
-    load: async (command) => {
-      const session = shown()
-      const prepared = await prepareLoad(session, command)
-      if (prepared === null) return {}
-      const { recording, at, scriptLines } = prepared
-      // A figure, a story and an editor own their run. In the playground, the run on screen may be the reader's.
-      if (isFigure() || ['story', 'preview'].includes(getPage(state().route.page).run)) {
-        if (await session.run.load(recording, at, command.options)) setWhatIf()
-        return { scriptLines }
-      }
-      const run = identify(createKeptRun(null, recording, at, isPlayingOrHidden(session.modes.getSnapshot())))
-      const more = { options: command.options }
-      return { ...(await replaceRun(run, more, !isPlaygroundRoute(state().route))), scriptLines }
+      const { route, run, kept } = store.getState()
+      const { recording } = run
+      if (recording === null) return
+      const config =
+        findTakeOver(recording) === null ? recording.config : withNormalTimeouts(recording.config)
+      const fresh = isRunPrivate({ run })
+        ? DEFAULT_RECORDING
+        : createPlaygroundRecording(recording.seed, config)
+      const from = kept.origin !== 'page' ? kept.origin : isDemoRoute(route) ? 'demo' : 'story'
+      await startRun(from, fresh, PLAYGROUND_START_POS)
     },
   } satisfies Partial<CommandHandlers>
-  return { handlers, storyParent }
+  return {
+    handlers,
+    storyParent,
+    navigateToUrl: (route: Route) => navigate(route, 'url'),
+  }
 }
 
 /** Returns true if both routes belong to one history entry, such as two steps of a story, or two demos in a row. */
@@ -311,15 +264,10 @@ export function isSameHistoryEntry(a: Route, b: Route): boolean {
   return (['kind', 'id', 'list', 'version'] as const).every((key) => a.source[key] === b.source[key])
 }
 
-/** Beyond the loaded steps, only opening the story again finds its last step or its task. */
-function isStepOfOpenStory(route: Route, { store, story }: RunSession): route is Route<'story'> {
-  if (route.page !== 'story' || !isSameHistoryEntry(store.getState().route, route)) return false
-  const { phase, context } = story.getSnapshot()
-  return phase === 'here' && context.story?.steps[route.step] !== undefined
-}
-
-/** Returns the view settings that belong to the page, and not to a run. */
-function pickDisplay(view: UiViewState): Partial<UiViewState> {
-  const { theme, lang, motion, simplifiesLessons, present, embed, showsFirstActionHint, clientForm } = view
-  return { theme, lang, motion, simplifiesLessons, present, embed, showsFirstActionHint, clientForm }
+/** Returns the view settings that a page needs when it opens. */
+function entryView({ page }: Route): Partial<UiViewState> {
+  if (page === 'playground') return { line: null, storyKey: null }
+  const cluster = { stage: CLUSTER_VIEW, stretch: null, line: null, storyKey: null }
+  if (getPage(page).opensTaskPanel) return { ...cluster, panel: 'task', detail: FULL_DETAIL_LEVEL }
+  return cluster
 }

@@ -23,7 +23,7 @@ export interface PageSpec<P extends PageName = PageName> {
   readonly headerLabel?: Texts<string>
   /**
    * Whose run is on screen. The URL includes the user's run and a tool's `preview`, and a story's only once the user has changed
-   * it. Every page but the playground gets a new session.
+   * it. The user's run is set aside while another is on screen.
    */
   readonly run: 'user' | 'preview' | 'story' | 'none'
   /** Validators for the page's own URL keys. `parse` finds the valid values in `pageKeys`. */
@@ -135,17 +135,12 @@ export function isDemoRoute(route: Route): boolean {
   return route.page === 'playground' && route.demo !== undefined
 }
 
-/** Returns whether a route is the playground without a demo. */
-export function isPlaygroundRoute(route: Route): boolean {
-  return route.page === 'playground' && route.demo === undefined
-}
-
 /** Returns whether a route shows a run of its own instead of the playground's. */
 export function bringsOwnRun(route: Route): boolean {
   return isDemoRoute(route) || ['story', 'preview'].includes(getPage(route.page).run)
 }
 
-/** Returns whether the page shows a cluster. */
+/** Returns whether the page shows a cluster. The other pages keep the user's run in the background. */
 export function selectHasCluster({ route }: Pick<AppState, 'route'>): boolean {
   return getPage(route.page).run !== 'none'
 }

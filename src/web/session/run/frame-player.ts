@@ -139,12 +139,6 @@ export class FramePlayer {
     }
   }
 
-  /** Takes the animation loop and the user's tempo from the player that was on screen, so that no time passes in between. */
-  continueFrom(previous: FramePlayer): void {
-    this.lastFrameMs = previous.lastFrameMs
-    this.setTempo(previous.head.userTempo)
-  }
-
   /** Plays `ms` of real time at once, as far as the loaded frames reach. */
   skipAhead(ms: number): void {
     if (this.commands.isIdle()) this.advance(ms)

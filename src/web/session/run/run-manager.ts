@@ -26,7 +26,7 @@ import { changeView } from '../store/change-view.ts'
 
 export type LoadRecordingOptions = Pick<
   WorkerRequest<'load'>,
-  'undo' | 'branches' | 'playedTo' | 'stopsAtEnd' | 'story'
+  'undo' | 'branches' | 'playedTo' | 'stopsAtEnd' | 'story' | 'parkedAs'
 >
 
 /** The requests that a live run's source applies at its own present, whatever their position says. */
@@ -60,7 +60,6 @@ export class WorkerRunManager {
   private readonly notices: NoticePublisher
   /** The owner of the run, once a live run has been opened. */
   source: LiveRunSource | null = null
-  private isClosed = false
   private opening: Promise<void> = Promise.resolve()
   /** The member whose storage the worker was last asked to report. */
   private openedMember: OpenedMember | null = null
@@ -157,7 +156,6 @@ export class WorkerRunManager {
     try {
       this.client.disconnect()
       this.client.connect(await this.spawn())
-      if (this.isClosed) return this.client.disconnect()
     } catch (error) {
       const text = error instanceof Error ? error.message : 'The worker could not be started.'
       this.fail({ why: 'message', text })
@@ -182,12 +180,6 @@ export class WorkerRunManager {
     const response = await this.requestDrawable({ kind: 'load', ...request })
     if (response.ok && cut !== undefined) this.notices.showError({ why: 'recording-cut', cut })
     return response
-  }
-
-  /** Ends the connection to the worker for good, even if it is still being made. */
-  close(): void {
-    this.isClosed = true
-    this.client.disconnect()
   }
 
   /** Reports that the worker has crashed. The page's own recording and `playhead` stand in if the worker sent none. */

@@ -3,8 +3,7 @@ import type { StoreApi } from 'zustand/vanilla'
 import { instantOf, type PlayheadTime } from '../../../model/playhead-time.ts'
 import { posAtEndOfInstant } from '../../../model/position.ts'
 import type { PlayheadClock } from '../../../playback/playhead.ts'
-import type { PlayheadMethods } from '../methods/playhead-methods.ts'
-import type { SessionParts } from '../session-parts.ts'
+import type { Session } from '../session.ts'
 import type { AppState } from '../store/app-state.ts'
 import type { WorkerClient } from './worker-client.ts'
 import { FramePlayer } from './frame-player.ts'
@@ -15,14 +14,11 @@ const MAX_CATCH_UP_MICROS = 2_000_000
 /** The speed that is assumed while the main run stands still. */
 const IDLE_SPEED = 0.1
 
-/** The run that another one follows. */
-export type MainRun = PlayheadMethods & Pick<SessionParts, 'store' | 'modes'>
-
 /** Plays the second of two side-by-side runs. It has no pace of its own, and follows the main run in simulated time. */
 export class SideFramePlayer extends FramePlayer {
-  private readonly main: MainRun
+  private readonly main: Session
 
-  constructor(store: StoreApi<AppState>, client: WorkerClient, commands: CommandQueue, main: MainRun) {
+  constructor(store: StoreApi<AppState>, client: WorkerClient, commands: CommandQueue, main: Session) {
     // Only the main run ends playback.
     super(store, main.modes, client, commands, () => undefined)
     this.main = main

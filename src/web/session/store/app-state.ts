@@ -37,11 +37,10 @@ export interface AppState {
   readonly status: SimulationStatus
   /** Whether the router is still loading the story or the run that the URL names. */
   readonly isOpeningUrl: boolean
-  /** The ID under which this session's run is kept, and whose it is. */
+  /** Which of the runs that `RunKeeper` keeps is on screen, and whether the reader has one of their own. */
   readonly kept: {
     readonly id: string
-    readonly owner: RunOwner
-    /** For a run without an owner, whether the reader has one of their own to go back to. */
+    readonly origin: RunOrigin
     readonly hasOwnRun: boolean
     readonly whatIf?: KeptWhatIf | undefined
   }
@@ -50,22 +49,28 @@ export interface AppState {
 }
 
 /**
- * Whose a run is. It is `mine` if the reader has started it, and `other` if it is a demo's, a story's or a link's. The default
- * cluster and a script's have no owner until the reader acts, and neither has a link for a reader without a run of their own.
+ * Where a run comes from.
+ *
+ * - `own`: the reader has started it, or acted in a `new` one.
+ * - `new`: the default playground, or a script.
+ * - `link`: a URL that names a run. Acting in it makes it `own` only for a reader who has no such run.
+ * - `demo`, `story`: the reader has taken one over.
+ * - `page`: it belongs to the open story, demo or editor, and the playground never shows it.
  */
-export type RunOwner = 'mine' | 'other' | null
+export const RUN_ORIGINS = ['own', 'new', 'link', 'demo', 'story', 'page'] as const
+export type RunOrigin = (typeof RUN_ORIGINS)[number]
 
 /** A run with everything that the reader would miss: its undo and redo history, and how far it has played. */
 export interface KeptRun extends Pick<RunState, 'userActions' | 'branches' | 'seenTo' | 'leftRuns'> {
-  readonly owner: RunOwner
-  /** Whether it belongs to a story or an editor, so that the playground never shows it. */
-  readonly isInPage: boolean
+  readonly origin: RunOrigin
   readonly recording: Recording
   /** The playhead, including its phase, or null for the start. */
   readonly at: Pos | null
   readonly isPlaying: boolean
   /** Set if it has the actions of another run, with one thing changed. */
   readonly whatIf?: KeptWhatIf | undefined
+  /** How it was shown. This lasts until a reload, after which the URL has the view. */
+  readonly screen?: Pick<AppState, 'view' | 'playback'> & Pick<RunState, 'lastAction'>
 }
 
 export interface KeptWhatIf {
@@ -85,8 +90,6 @@ export interface IdentifiedRun {
 export interface RunState {
   /** Whether the run is live (see `LiveRunSource`), even before its source has connected. It never changes. */
   readonly isLive: boolean
-  /** Whether the run that the session starts with is private. It counts until a `recording` has loaded. */
-  readonly startsPrivate: boolean
   readonly epoch: number
   /** Counts the loads, actions, undos and redos. Unlike `epoch`, it does not change with a seek. */
   readonly version: number
@@ -97,7 +100,7 @@ export interface RunState {
   /** The user's own actions in this run. */
   readonly userActions: readonly UndoPoint[]
   readonly branches: UndoBranches
-  /** The view in which each action was taken, as a `show` line names it, by formatted position. It outlasts undo. */
+  /** The view in which each action was taken, as a `show` line names it, by formatted position. It outlasts undo and demos. */
   readonly actionViews: ReadonlyMap<string, string>
   readonly redoable: boolean
   /** Whether the last action displaced later ones, to which an undo returns. */
@@ -362,9 +365,7 @@ export function selectIsTrafficOn({ run: { recording }, moment }: AppState): boo
  * stays out of the URL, links, stories, bug reports, browser storage and messages to other pages.
  */
 export function isRunPrivate({ run }: Pick<AppState, 'run'>): boolean {
-  return (
-    run.isLive || (run.recording === null ? run.startsPrivate : run.recording.config.dataDirs !== undefined)
-  )
+  return run.isLive || run.recording?.config.dataDirs !== undefined
 }
 
 export function selectSelectedMember({ view: { selection } }: AppState): Name | null {

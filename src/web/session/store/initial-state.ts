@@ -17,23 +17,23 @@ import { CLUSTER_VIEW } from '../../../model/view.ts'
 export function createInitialAppState(
   view: Partial<UiViewState> = {},
   speed: PlaybackSpeed = 'auto',
-  { isLive = false, startsPrivate = false } = {},
+  isLive = false,
 ): AppState {
   return {
     route: PLAYGROUND_ROUTE,
     visit: 0,
-    run: { ...EMPTY_RUN_STATE, isLive, startsPrivate },
+    run: { ...EMPTY_RUN_STATE, isLive },
     moment: null,
     playback: { speed, pace: { speed: 0, reason: 'paused' } },
     view: { ...DEFAULT_VIEW_STATE, ...view },
     status: { kind: 'loading' },
     isOpeningUrl: false,
-    kept: { id: '', owner: null, hasOwnRun: false },
+    kept: { id: '', origin: 'new', hasOwnRun: false },
     notice: null,
   }
 }
 
-const EMPTY_RUN_STATE: Omit<RunState, 'isLive' | 'startsPrivate'> = {
+const EMPTY_RUN_STATE: Omit<RunState, 'isLive'> = {
   epoch: -1,
   version: 0,
   recording: null,

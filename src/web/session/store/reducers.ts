@@ -49,7 +49,6 @@ export function applyRunReset(state: AppState, reset: RunResetMessage): AppState
   const action = reset.reason === 'act' ? reset.undoPoints.at(-1) : undefined
   const run: RunState = {
     isLive: before.isLive,
-    startsPrivate: before.startsPrivate,
     epoch: reset.epoch,
     version: reset.reason === 'seek' ? before.version : before.version + 1,
     recording: reset.recording,

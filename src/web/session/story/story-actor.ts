@@ -44,7 +44,7 @@ export function createStoryActor({
   player,
   commands,
   notices,
-}: Omit<SessionParts, 'story'>) {
+}: Omit<SessionParts, 'story'>): StoryActor {
   const { embed } = store.getState().view
   const isFigure = embed !== null
   const compile = ({ source, story }: StoryMachineContext): StepSequence =>
@@ -133,10 +133,7 @@ export function createStoryActor({
 }
 
 /** Derives the story's state from both machines. A state keeps its identity until something in it changes. */
-function combineWithPlayer(
-  actor: ActorRefFrom<typeof storyMachine>,
-  player: StepPlayer,
-): StoryActor & { start(): void; stop(): void } {
+function combineWithPlayer(actor: ActorRefFrom<typeof storyMachine>, player: StepPlayer): StoryActor {
   let inputs = [actor.getSnapshot(), player.getSnapshot()] as const
   let state = deriveStoryState(...inputs)
   const getSnapshot = (): StoryState => {

@@ -108,8 +108,6 @@ export type StoryMachineEvent =
       readonly step?: number
       /** Whether to keep the current run as the user's attempt at this exercise. */
       readonly resumes?: boolean
-      /** The layers of the story that was on screen in another session. */
-      readonly previousLayers?: CaptionLayers['layers'] | undefined
       /** The name on that attempt. */
       readonly student?: string | null
       /** The place within the step of a paragraph that the user looks up. */
@@ -189,8 +187,7 @@ export const storyMachine = setup({
         bookmark: { ...positionOfStep(step), ...event.lookup?.followUp },
         isLookup: event.lookup !== undefined,
         furthest: step,
-        previousLayers:
-          event.previousLayers ?? getStoryCaptionAt(context.story, context.bookmark)?.layers ?? null,
+        previousLayers: getStoryCaptionAt(context.story, context.bookmark)?.layers ?? null,
         resumes: event.resumes ?? false,
         student: event.student ?? null,
         previous: findLatestStory(context),

@@ -1,4 +1,4 @@
-import type { ActorView } from '../actor-view.ts'
+import type { Subscribable } from 'xstate'
 
 import { addElectionLayers, type StageDetailLevel } from '../../../model/frames/layers.ts'
 import { comparePos, type Pos } from '../../../model/position.ts'
@@ -41,7 +41,12 @@ export interface StoryState {
 export type StoryContext = Omit<StoryMachineContext, 'bookmark'> & StoryPosition
 
 /** The story machine, seen together with the player. */
-export type StoryActor = ActorView<StoryState, StoryMachineEvent>
+export interface StoryActor extends Subscribable<StoryState> {
+  getSnapshot(): StoryState
+  send(event: StoryMachineEvent): void
+  start(): void
+  stop(): void
+}
 
 export function deriveStoryState(
   { value, context: { bookmark, ...own } }: StoryMachineState,

@@ -32,7 +32,7 @@ import {
 
 /**
  * The scope of a setting in the URL. A `display` setting applies on every page. A `screen` setting belongs to a run, so it
- * stays with that run's session, and a link to a moment includes it.
+ * is set aside along with that run, and a link to a moment includes it.
  */
 export type SettingScope = 'display' | 'screen'
 

@@ -1,13 +1,12 @@
 import * as v from 'valibot'
 
 import { deepEqual } from '../../../base/deep-equal.ts'
-import { migrateKeptRun } from '../../../migrations/stored-work.ts'
 import type { Pos } from '../../../model/position.ts'
 import { NO_BRANCHES } from '../../../model/protocol/messages.ts'
 import { DEFAULT_RECORDING, hasSameSetup } from '../../../model/recording/default-recordings.ts'
 import { parseRecording } from '../../../model/recording/recording-parse.ts'
 import { type Recording, recordingToJson } from '../../../model/recording/recording.ts'
-import { type IdentifiedRun, type KeptRun, type RunOwner } from '../store/app-state.ts'
+import { type IdentifiedRun, type KeptRun, RUN_ORIGINS, type RunOrigin } from '../store/app-state.ts'
 import type { StorageScope } from '../store/browser-storage.ts'
 import { createWorkId, readStoredItems, type WorkKind } from './work-store.ts'
 
@@ -17,13 +16,12 @@ export function identify(value: KeptRun): IdentifiedRun {
 
 /** Returns a run in which the reader has not done anything. */
 export function createKeptRun(
-  owner: RunOwner,
+  origin: RunOrigin,
   recording: Recording,
   at: Pos | null,
   isPlaying: boolean,
 ): KeptRun {
-  const history = { userActions: [], branches: NO_BRANCHES, seenTo: 0, leftRuns: [] }
-  return { owner, isInPage: false, recording, at, isPlaying, ...history }
+  return { origin, recording, at, isPlaying, userActions: [], branches: NO_BRANCHES, seenTo: 0, leftRuns: [] }
 }
 
 /** Returns whether a run has something to undo or redo. */
@@ -47,8 +45,7 @@ const listPatch = (item: v.GenericSchema) => v.object({ keep: v.number(), add: v
 
 /** Only this page writes the history, so its inputs are not validated again. The recording is, which also migrates it. */
 const STORED_RUN = v.object({
-  owner: v.nullable(v.picklist(['mine', 'other'])),
-  isInPage: v.boolean(),
+  origin: v.picklist(RUN_ORIGINS),
   recording: v.unknown(),
   at: v.nullable(POS),
   isPlaying: v.boolean(),
@@ -83,19 +80,18 @@ export const RUNS: WorkKind<KeptRun> = {
   limit: 5,
   lasts: (run) => {
     if (isKeptRunPrivate(run)) return 'page'
-    if (hasActions(run)) return run.isInPage ? 'tab' : 'browser'
-    if (run.owner !== 'mine') return 'page'
+    if (hasActions(run)) return run.origin === 'page' ? 'tab' : 'browser'
+    if (run.origin !== 'own') return 'page'
     return hasSameSetup(run.recording, DEFAULT_RECORDING) ? 'tab' : 'browser'
   },
   groupOf: (run) => {
     const count = countActions(run)
     if (run.whatIf !== undefined && count === 0) return 'what-if'
     const size = count === 0 ? 'untouched' : count <= FEW_ACTIONS ? 'tried' : 'worked on'
-    return run.isInPage ? 'page' : `${run.owner ?? 'other'}, ${size}`
+    return run.origin === 'page' ? 'page' : `${run.origin === 'own' ? 'own' : 'other'}, ${size}`
   },
-  includes: ({ owner, isInPage, recording, branches, whatIf }, older) =>
-    owner === older.owner &&
-    isInPage === older.isInPage &&
+  includes: ({ origin, recording, branches, whatIf }, older) =>
+    origin === older.origin &&
     deepEqual(whatIf?.change, older.whatIf?.change) &&
     recording.seed === older.recording.seed &&
     recording.config.dataDirs === older.recording.config.dataDirs &&
@@ -126,7 +122,7 @@ function sortByWorth(runs: readonly { readonly key: string; readonly value: Kept
 
 /** Returns 0 for a run of a few actions, and for a longer one 1, or 2 if the reader has started it. */
 function rateWorth(run: KeptRun): number {
-  return countActions(run) <= FEW_ACTIONS ? 0 : run.owner === 'mine' ? 2 : 1
+  return countActions(run) <= FEW_ACTIONS ? 0 : run.origin === 'own' ? 2 : 1
 }
 
 function countActions({ userActions, branches }: KeptRun): number {
@@ -138,12 +134,13 @@ function keptRunToJson({ whatIf, ...run }: KeptRun): unknown {
   return {
     ...run,
     recording: recordingToJson(run.recording),
+    screen: undefined,
     whatIf: whatIf && { original, change: whatIf.change },
   }
 }
 
 function parseKeptRun(json: unknown): KeptRun | null {
-  const stored = v.safeParse(STORED_RUN, migrateKeptRun(json))
+  const stored = v.safeParse(STORED_RUN, json)
   const recording = stored.success ? parseRecording(stored.output.recording) : null
   if (recording?.ok !== true) return null
   const { whatIf, ...run } = stored.output as KeptRun

@@ -40,7 +40,7 @@ export function useActivityList(): ActivityListState | null {
         session.store.subscribe((now, before) => {
           // The Auto speed leaves time for each milestone.
           const isDue = now.playback.speed === 'auto' && countReached(now) !== countReached(before)
-          if (isDue || now.run.epoch !== before.run.epoch || now.kept.id !== before.kept.id) update()
+          if (isDue || now.run.epoch !== before.run.epoch) update()
         }),
       ]
       return () => stops.forEach((stop) => stop())

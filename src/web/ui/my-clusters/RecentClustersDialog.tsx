@@ -28,7 +28,7 @@ export function RecentClustersDialog({ onClose }: { readonly onClose: () => void
       </p>
       <ul>
         {runs.map((run) => {
-          const { owner, recording, userActions, seenTo } = run.value
+          const { origin, recording, userActions, seenTo } = run.value
           const open = (): void => {
             onClose()
             session.returnToRun(run)
@@ -42,7 +42,8 @@ export function RecentClustersDialog({ onClose }: { readonly onClose: () => void
                   seconds: formatSeconds(seenTo, 1),
                 })}{' '}
                 <small>
-                  {owner === 'other' && `${t('showMe.kept-other')} · `}
+                  {(origin === 'demo' || origin === 'story' || origin === 'link') &&
+                    `${t(`showMe.kept-${origin}`)} · `}
                   <SavedTime at={run.savedAt} />
                 </small>
               </button>

@@ -2,10 +2,7 @@ import { useId, useState, type KeyboardEvent, type ReactNode } from 'react'
 
 import { START_POS } from '../../../model/position.ts'
 import { MAX_PLAYGROUND_MEMBERS } from '../../../model/recording/default-members.ts'
-import {
-  createPlaygroundRecording,
-  PLAYGROUND_START_POS,
-} from '../../../model/recording/default-recordings.ts'
+import { PLAYGROUND_START_POS } from '../../../model/recording/default-recordings.ts'
 import { settingRange } from '../../../model/recording/settings.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
 import controls from '../kit/controls.module.css'
@@ -43,10 +40,9 @@ export function NewClusterDialog({ onClose }: { readonly onClose: () => void }) 
   const [form, setForm] = useState(() => recordingToClusterForm(session.recording()))
   const parsed = parseClusterForm(form)
   const original = session.recording()
-  // The actions in a link are not in the undo history.
-  const hasActions =
-    useApp(({ run, kept }) => run.undoable || kept.whatIf !== undefined) ||
-    original.inputs.length > createPlaygroundRecording(original.seed, original.config).inputs.length
+  const hasActions = useApp(
+    ({ run, kept }) => run.undoable || kept.whatIf !== undefined || kept.origin === 'link',
+  )
   // The form does not describe a cluster that starts from files or from a table of logs.
   const canKeep =
     useCanAskWhatIf() &&

@@ -33,7 +33,7 @@ export function OpenFilesDialog({
     const { release } = config
     onClose()
     await session.startRun({ version: RECORDING_VERSION, seed: OPENED_FILES_SEED, config, inputs: [] })
-    if (session.store.getState().run.recording?.config.dataDirs !== config.dataDirs) return
+    if (session.recording().config.dataDirs !== config.dataDirs) return
     if (start.kind === 'exited') {
       // The notice goes away, but the Disk panel keeps the message and shows where reading stopped.
       session.setView({ panel: 'disk', selection: { kind: 'member', member: start.member } })

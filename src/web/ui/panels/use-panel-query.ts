@@ -29,12 +29,12 @@ export function usePanelQuery<Q extends PanelQuery>(question: Q): PanelQueryResu
   const { data } = useWorkerQuery(
     question,
     async (query) => {
-      const { moment, run, kept } = store.getState()
+      const { moment, run } = store.getState()
       if (moment === null) return null
       const at = session.currentPos()
       const response = await session.queryPanel(query, at)
       // An input in the meantime has forked the run, and the response belongs to the old branch.
-      if (store.getState().run.epoch !== run.epoch || store.getState().kept.id !== kept.id) return null
+      if (store.getState().run.epoch !== run.epoch) return null
       return response.ok ? { at, view: response.value.view, epoch: run.epoch } : response.error
     },
     { refresh: { key: () => store.getState().moment, throttleMs: THROTTLE_MS } },

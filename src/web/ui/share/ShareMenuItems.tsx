@@ -4,7 +4,7 @@ import { figureName } from '../../../embed/frame-url.ts'
 import { EMBED_COMMAND, formatSnippet, INSTALL_PATH } from '../../../embed/snippet.ts'
 import { getDisabledSafetyRules } from '../../../model/recording/config.ts'
 import { useT } from '../kit/use-t.ts'
-import { isPlaygroundRoute, selectHasCluster } from '../../session/pages/pages.ts'
+import { selectHasCluster } from '../../session/pages/pages.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
 import { parseUrlHash } from '../../session/url/parse-url.ts'
 import { checkShareable, copyPendingText } from '../shared/links.ts'
@@ -31,7 +31,7 @@ export function ShareMenuItems() {
   const getDraftLink = use(TaskPanelContext)?.getLink
   const hasRun = useApp(selectHasCluster)
   // Elsewhere the run already has a story, whose words a draft would lose.
-  const isPlayground = useApp(({ route }) => isPlaygroundRoute(route))
+  const isPlayground = useApp(({ route }) => route.page === 'playground' && route.demo === undefined)
   /** Null copies nothing, and means that a notice has said why. */
   const copy = async (pending: Promise<Copy | null>): Promise<void> => {
     const isCopied = await copyPendingText(pending.then((one) => one?.text ?? null))

@@ -1,14 +1,12 @@
 import { useEffect, useEffectEvent, useState } from 'react'
 
-import { useApp, useSession } from '../../session/session-context.tsx'
+import { useSession } from '../../session/session-context.tsx'
 import type { AppState } from '../../session/store/app-state.ts'
 
 /** Suspends playback while `isActive`, so that the cluster does not move on while the user is reading. */
 export function usePlaybackHold(isActive: boolean): void {
   const session = useSession()
-  // Each run has its own holds.
-  const heldRun = useApp(({ kept }) => (isActive ? kept.id : null))
-  useEffect(() => (heldRun === null ? undefined : session.hold()), [session, heldRun])
+  useEffect(() => (isActive ? session.hold() : undefined), [session, isActive])
 }
 
 const retained = new Map<string, unknown>()

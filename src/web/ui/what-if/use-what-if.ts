@@ -1,4 +1,3 @@
-import { isPlaygroundRoute } from '../../session/pages/pages.ts'
 import type { WhatIfReport } from '../../../model/what-if.ts'
 import { useApp, useCapabilities, useIsLive } from '../../session/session-context.tsx'
 import type { KeptWhatIf } from '../../session/store/app-state.ts'
@@ -6,7 +5,7 @@ import type { KeptWhatIf } from '../../session/store/app-state.ts'
 /** Returns whether the run on screen may be played again with a change: it is the reader's, in the playground. */
 export function useCanAskWhatIf(): boolean {
   const { canAct, hidesHints } = useCapabilities()
-  const isOwn = useApp(({ route }) => isPlaygroundRoute(route))
+  const isOwn = useApp(({ kept, route }) => kept.origin !== 'page' && route.page === 'playground')
   return !useIsLive() && isOwn && canAct && !hidesHints
 }
 
