@@ -1,12 +1,12 @@
-import { shallow } from 'zustand/shallow'
 import type { StoreApi } from 'zustand/vanilla'
 
+import { hasHolds, PacingOptions, type PlaybackDirection } from './pacing-options.ts'
 import type { WorkerClient } from './worker-client.ts'
 import type { SimFrameBatch, RunResetMessage } from '../../../model/protocol/messages.ts'
 import { isMidInstant, afterHold, type PlayheadTime } from '../../../model/playhead-time.ts'
 import { comparePos, END_OF_INSTANT_SEQ, type Pos, type SimMicros } from '../../../model/position.ts'
 import { STEP_EVENTS, type PlaybackStepUnit } from '../../../model/events/event-display.ts'
-import type { AppState, PlaybackFrame, RunState } from '../store/app-state.ts'
+import type { AppState, PlaybackFrame } from '../store/app-state.ts'
 import { appendSimFrames, applyRunReset, applyPlayheadPos } from '../store/reducers.ts'
 import { isPlayheadAdvancing, selectPlaybackMode, type UiModesActor } from '../modes/modes.ts'
 import {
@@ -15,13 +15,11 @@ import {
   type PlayheadClock,
   type PlaybackPace,
 } from '../../../playback/playhead.ts'
-import { ActionList } from '../../../playback/action-list.ts'
 import { isStop } from '../../../playback/milestone-timing.ts'
 import type { Cue } from '../../../playback/schedule.ts'
 import { getOpenedMemberOfView } from '../../../model/frames/storage.ts'
 import { findStepInFrames, SimulationLookAhead } from '../../../playback/loaded-frames.ts'
 import type { CommandQueue } from '../commands/command-queue.ts'
-import type { Step } from '../steps/step.ts'
 import type { Capabilities } from '../capabilities.ts'
 
 /**
@@ -29,19 +27,6 @@ import type { Capabilities } from '../capabilities.ts'
  */
 const MAX_FRAME_MS = 500
 const PACE_EVERY_MS = 200
-
-/** The factor on the cues of a figure's task, whose reader is waiting for the outcome. */
-const TASK_SCALE = 0.4
-
-/** The limits within which the step player lets the playhead move. */
-export interface PlaybackDirection {
-  /** The time at which the playhead stops. */
-  readonly until: PlayheadTime
-  readonly hasHolds: boolean
-  /** Whether the picture rests as if playback were paused. */
-  readonly isResting: boolean
-  readonly replayed?: Step['replayed']
-}
 
 /**
  * Moves the playhead through the loaded frames, publishes the current moment and keeps the worker simulating ahead.
@@ -62,9 +47,7 @@ export class FramePlayer {
   private direction: PlaybackDirection | null = null
   private readonly advanceListeners = new Set<(ms: number) => void>()
   private memoryFullAt: SimMicros | null = null
-  private kindOfPace: Capabilities['pace'] = 'live'
-  /** The user's actions as pacing takes them, and what that list was built from. */
-  private actions: { readonly list: ActionList; readonly sources: readonly unknown[] } | null = null
+  private readonly pacing = new PacingOptions()
   /** Whether the playhead has played on through batched frames since its last jump, so that the picture may lag behind it. */
   private isBetweenBatches = false
   /** The real ms of playback since the user's last press, for as long as the playhead has waited for the worker. Otherwise null. */
@@ -101,7 +84,7 @@ export class FramePlayer {
       speed: this.store.getState().playback.speed,
       tempo: this.head.tempo,
       limit: this.limit(),
-      hasHolds: this.hasHolds(),
+      hasHolds: hasHolds(this.store.getState(), this.direction),
       restedAt: this.head.restedAt,
     }
   }
@@ -156,9 +139,8 @@ export class FramePlayer {
     this.publishPace()
   }
 
-  /** Sets how free play is paced. A task has no live captions to wait for, so its cues are shorter. */
   setPace(pace: Capabilities['pace']): void {
-    this.kindOfPace = pace
+    this.pacing.kind = pace
   }
 
   /** Makes further frames batch at least `grain` simulated microseconds each, at any speed. */
@@ -306,31 +288,8 @@ export class FramePlayer {
   }
 
   private updatePacing(): void {
-    const { run, view } = this.store.getState()
-    this.head.updatePacing(run.activities, {
-      opened: getOpenedMemberOfView(view.stage),
-      actions: this.listActions(run.userActions, run.recording),
-      hasHolds: this.hasHolds(),
-      scale: this.kindOfPace === 'task' ? TASK_SCALE : 1,
-      replayed: this.direction?.replayed,
-    })
-  }
-
-  /** Returns the user's actions. The reader of a recording waits for its author's inputs in the same way. */
-  private listActions(userActions: RunState['userActions'], recording: RunState['recording']): ActionList {
-    const recorded =
-      this.kindOfPace === 'recording' && this.direction === null ? recording?.inputs : undefined
-    const sources = [userActions, recorded]
-    if (this.actions === null || !shallow(sources, this.actions.sources))
-      this.actions = {
-        list: new ActionList(userActions, recorded?.at(-1)?.pos.at),
-        sources,
-      }
-    return this.actions.list
-  }
-
-  private hasHolds(): boolean {
-    return this.store.getState().playback.speed === 'auto' && this.direction?.hasHolds !== false
+    const state = this.store.getState()
+    this.head.updatePacing(state.run.activities, this.pacing.read(state, this.direction))
   }
 
   /** Returns the time that the playhead must not pass. */
