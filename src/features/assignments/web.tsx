@@ -5,7 +5,7 @@ import { lazyComponent } from '../../web/ui/kit/lazy-component.tsx'
 import type { PageSpec } from '../../web/session/pages/pages.ts'
 import type { StoryUrlRef } from '../../story/story-ref.ts'
 import { useTexts } from '../../web/ui/kit/use-t.ts'
-import { useApp, useStorySelector } from '../../web/session/session-context.tsx'
+import { useApp, useSession, useStorySelector } from '../../web/session/session-context.tsx'
 import { usePlaybackHold } from '../../web/ui/shared/session-hooks.ts'
 import { type TaskPanel, TaskPanelContext } from '../../web/ui/shared/task-panel-context.ts'
 import type { WebFeature, FeatureCommand } from '../../web/session/pages/features.ts'
@@ -43,7 +43,7 @@ const useStarted = create<{ readonly source: StoryUrlRef | null }>(() => ({ sour
 /** Adds the open editor or a received assignment to the layout. An assignment first shows its instructions, with playback held. */
 function LayoutWrapper({ children }: { readonly children: ReactNode }) {
   const labels = useTexts('assignmentLabels')
-  const lang = useApp(({ view }) => view.lang)
+  const session = useSession()
   const editor = useApp(({ route }) => (route.page === 'editor' ? route.editor : null))
   const mode = useStorySelector(({ context: { source, story } }) =>
     source === null ? editor : source.kind === 'story' && story?.task != null ? 'received' : null,
@@ -52,7 +52,7 @@ function LayoutWrapper({ children }: { readonly children: ReactNode }) {
   const isWaiting = useStarted().source !== source && source !== null && mode === 'received'
   usePlaybackHold(isWaiting)
   const getDraftLink: TaskPanel['getLink'] = async () =>
-    (await import('./web/Authoring.tsx')).getDraftLink(lang)
+    (await import('./web/Authoring.tsx')).getDraftLink(session)
   if (isWaiting) return <BriefScreen onBegin={() => useStarted.setState({ source })} />
   const task: TaskPanel | null = mode && {
     title: labels[`${mode}Tab`],

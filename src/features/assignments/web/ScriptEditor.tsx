@@ -1,6 +1,5 @@
 import { useEffect, useId, useMemo, useRef, useState, type KeyboardEvent } from 'react'
 
-import type { Lang } from '../../../base/lang.ts'
 import { getLanguagePack } from '../../../i18n/translator.ts'
 import { useT } from '../../../web/ui/kit/use-t.ts'
 import { useSession } from '../../../web/session/session-context.tsx'
@@ -41,12 +40,22 @@ export async function editRunAsStory(session: Session): Promise<void> {
   session.navigate({ page: 'editor', editor: 'script' })
 }
 
-/** Returns the link that plays the editor's text. It lacks an assignment's solution. */
-export function getDraftLink(lang: Lang): string {
-  const { someScript, scriptEnd } = getLanguagePack(lang).authoring
-  const { typed, version } = useDraft.getState()
-  const text = addStoryVersion(wrapScriptAsStory(typed, someScript, scriptEnd).text, version)
-  return storyPageUrl(createStudentCopy(text).text)
+/**
+ * Returns the link that plays the editor's text, without an assignment's solution. Null after it has shown the text's mistake,
+ * since a mistake such as a misspelled fence can hide where the solution begins.
+ */
+export async function getDraftLink(session: Session): Promise<string | null> {
+  const { someScript, scriptEnd, faultAt } = getLanguagePack(session.store.getState().view.lang).authoring
+  const { text, lineOffset } = wrapScriptAsStory(useDraft.getState().typed, someScript, scriptEnd)
+  const response = await session.query({ kind: 'check-draft', text })
+  if (!response.ok) session.showError(response.error)
+  else if (response.value.ok)
+    return storyPageUrl(createStudentCopy(addStoryVersion(text, response.value.value.version)).text)
+  else {
+    const { line, text: mistake } = response.value.error
+    session.showNotice('error', `${faultAt({ line: Math.max(1, line - lineOffset) })} ${mistake}`)
+  }
+  return null
 }
 
 export function ScriptEditorPanel() {
@@ -181,7 +190,7 @@ export function ScriptEditorStrip() {
       isFresh && result?.ok === false
         ? { ...result.error, line: Math.max(1, result.error.line - lineOffset) }
         : null
-    useDraft.setState({ error: found, ...(result?.ok === true && { version: result.value.version }) })
+    useDraft.setState({ error: found })
   }, [result, isFresh, lineOffset])
   // While the author types, the previous preview stays.
   const latest = result?.ok === true ? result.value : null

@@ -23,8 +23,6 @@ interface Draft {
   readonly warnedLines: readonly number[]
   /** Output of the line that the caret is on. */
   readonly printed: string
-  /** The version of the story format in which the text was last played. Its links and files name it. */
-  readonly version: number
 }
 
 const EMPTY_DRAFT: Draft = {
@@ -34,7 +32,6 @@ const EMPTY_DRAFT: Draft = {
   error: null,
   warnedLines: [],
   printed: '',
-  version: STORY_VERSION,
 }
 
 export const {

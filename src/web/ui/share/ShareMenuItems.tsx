@@ -49,8 +49,10 @@ export function ShareMenuItems() {
   const buildLink = async (): Promise<Copy | null> => {
     if (!checkShareable(session)) return null
     if (!hasRun) return { text: location.href, confirmation: t('shell.pageLinkCopied') }
-    if (getDraftLink !== undefined)
-      return { text: await getDraftLink(), confirmation: t('shell.storyLinkCopied') }
+    if (getDraftLink !== undefined) {
+      const text = await getDraftLink()
+      return text === null ? null : { text, confirmation: t('shell.storyLinkCopied') }
+    }
     const recording = session.recording()
     const note = getDisabledSafetyRules(recording.config).length > 0 ? ` ${t('rules.linkNote')}` : ''
     const link = toShareUrl(session.link(), recording)
@@ -59,7 +61,7 @@ export function ShareMenuItems() {
   const buildEmbedCode = async (): Promise<Copy | null> => {
     if (!checkShareable(session)) return null
     const link = getDraftLink ? await getDraftLink() : toShareUrl(session.link(), session.recording())
-    if (!checkOpens(link)) return null
+    if (link === null || !checkOpens(link)) return null
     const site = findEmbedSite(link)
     const attributes = new Map(toEmbedAttributes(rewindToFirstAction(link, session.recording())))
     const name = figureName((key) => attributes.get(key) ?? null)

@@ -8,8 +8,8 @@ export interface TaskPanel {
   readonly isWide?: boolean
   /** Whether the stage only previews what the user writes in the panel. */
   readonly isStagePreview?: boolean
-  /** Resolves to the link to what the user writes in the panel, which Share then offers instead of the preview's run. */
-  readonly getLink?: (() => Promise<string>) | undefined
+  /** Resolves to the link to what the user writes in the panel, which Share then offers instead of the preview's run. Null after it has said why there is none. */
+  readonly getLink?: (() => Promise<string | null>) | undefined
   /**
    * Replaces the caption area.
    * @param withNotices Wraps content so that the page's notices are shown with it.

@@ -4,7 +4,13 @@ import { expect, test, vi } from 'vitest'
 
 import { createLimitedStorage } from '../../../../../tests/support/page/limited-storage.ts'
 import { openPage, type Page, type PageOptions } from '../../../../../tests/support/page/open-page.ts'
-import { chooseFromMenu, clickButton, fill, runLine } from '../../../../../tests/support/page/user-actions.ts'
+import {
+  chooseFromMenu,
+  clickButton,
+  fill,
+  readStatuses,
+  runLine,
+} from '../../../../../tests/support/page/user-actions.ts'
 import { decodeStoryFromUrl } from '../../../../story/guide/guide.ts'
 
 const story = (title: string): string =>
@@ -108,6 +114,17 @@ test('an assignment’s link and embed code have the same copy, and the editor s
     expect(decodeStoryFromUrl({ kind: 'story', id }), item).toMatchObject({
       value: { text: `---\nversion: 4\n---\n${ASSIGNMENT.split('\n').slice(0, 8).join('\n')}` },
     })
+  }
+})
+
+test('a misspelled fence keeps Share from copying the solution under it', async () => {
+  const page = await openEditor()
+  await fill(page, getScript(page), ASSIGNMENT.replace('lab solution', 'lab soluton'))
+  for (const item of ['Copy link', 'Copy embed code']) {
+    await chooseFromMenu(page, 'Share', item)
+    expect(readStatuses(page), item).toContain('Line 9:')
+    // user-event keeps the refused write, which a browser drops.
+    await expect(page.readClipboard(), item).rejects.toThrow('There is nothing to copy.')
   }
 })
 
