@@ -54,7 +54,7 @@ const CONTINUATION_PROMPT = /^\s*(?:(?:pipe )?(?:d?quote|heredocd?))?>(?: |$)/
 
 /**
  * Splits a text into commands as a shell does. A command continues on the next line inside quotes, after a backslash, and
- * through its here-document. Every line belongs to one command.
+ * through its here-document. Every line belongs to one command, and CRLF line endings become LF.
  *
  * @param mayContinue Returns false for a line whose quotes are not a shell's, such as a story's prose. It gets the line
  * without its prompt.
@@ -63,7 +63,7 @@ export function splitLabCommands(
   text: string,
   mayContinue: (line: string) => boolean = () => true,
 ): readonly LabCommand[] {
-  const lines = splitLines(text)
+  const lines = text.split(/\r?\n/)
   const commands: LabCommand[] = []
   for (let first = 0; first < lines.length;) {
     const { end, isOpen } = mayContinue(removePrompt(lines[first] ?? ''))
@@ -77,7 +77,7 @@ export function splitLabCommands(
 
 /** Returns the parts of a text's first command, and whether more than blank lines follow it. */
 export function scanFirstCommand(text: string): ScannedCommand & { readonly hasMore: boolean } {
-  const lines = splitLines(text)
+  const lines = text.split('\n')
   const scanned = scanCommand(lines, 0)
   return { ...scanned, hasMore: lines.slice(scanned.end).some((line) => line.trim() !== '') }
 }
@@ -87,14 +87,10 @@ export function scanFirstCommand(text: string): ScannedCommand & { readonly hasM
  * or indentation, its unquoted tabs and other spaces are plain ones, and it ends with its here-document.
  */
 export function splitLabLine(text: string): { readonly command: string; readonly comment: string } {
-  const lines = splitLines(text)
+  const lines = text.split('\n')
   const { words, comment, wordsEnd } = scanCommand(lines, 0)
   const rest = lines.slice(wordsEnd).map(createLineReader(lines[0] ?? ''))
   return { command: [words, ...rest].join('\n'), comment }
-}
-
-function splitLines(text: string): readonly string[] {
-  return text.split(/\r?\n/)
 }
 
 function removePrompt(line: string): string {
