@@ -188,7 +188,10 @@ test('export quotes what etcd accepts and a shell would run, and prints no contr
   const url = 'http://a$(id)\u009b:2380'
   const add = sendRequest({ verb: 'member-add', name: 'n2', peerURLs: [url], learner: true })
   const [file, out] = [join(folder, 'run.json'), join(folder, 'my $HOME')]
-  writeFileSync(file, JSON.stringify(createRecording([add])))
+  const recording = createRecording([add])
+  // Only a member that has started has a data dir, and so a command.
+  const inputs = [...recording.inputs, { pos: '4s', input: { kind: 'start', member: 'n2' } }]
+  writeFileSync(file, JSON.stringify({ ...recording, inputs }))
   const { stdout } = spawnSync('node', [CLI, 'export', file, '--out', out], { encoding: 'utf8' })
   const [cd = '', , start = ''] = stdout.trimEnd().split('\n').slice(-3)
   expect(splitWithBash(cd)).toEqual(['cd', out])
