@@ -290,6 +290,17 @@ describe('the folder', () => {
     )
   })
 
+  test('it leaves out the worker’s code only for queries that a figure does not send', () => {
+    const scripts = listFilesRecursively(folder).filter((file) => file.endsWith('.js'))
+    const code = scripts.map((file) => readFileSync(join(folder, file), 'utf8')).join('\n')
+    const loaders = [...code.matchAll(/"([a-z-]+)":async\(\)=>\(await import\(`\.\/(?:worker\/)?([^`]+)`/g)]
+    const sent = loaders.filter(([, kind]) => code.includes(`kind:\`${kind}\``))
+    const isInFolder = ([, , file]: RegExpExecArray): boolean => scripts.includes(`assets/worker/${file}`)
+    expect(sent.map(([, kind]) => kind)).toEqual(expect.arrayContaining(['what-if', 'play-script']))
+    expect(sent.filter((loader) => !isInFolder(loader)).map(([, kind]) => kind)).toEqual([])
+    expect(loaders.filter((loader) => !isInFolder(loader)).map(([, kind]) => kind)).toContain('open-files')
+  })
+
   test('it has at most 100 files besides those of named stories, and 5 MB, with the licenses and without a page to index', () => {
     const files = listFilesRecursively(folder)
     expect(files.filter((file) => !/votes|outage/.test(file)).length).toBeLessThanOrEqual(100)

@@ -30,7 +30,9 @@ export const WORKER_CHUNKS: Rolldown.CodeSplittingGroup[] = [
   { name: 'actions', test: /(planner|storage-steps)[.]ts$/ },
   { name: 'console', test: /(run-line|handle-panel-query)[.]ts$/ },
   { name: 'stories', test: /story-queries[.]ts$/ },
-  { name: 'more', test: (id) => !WORKER_ENTRY.test(normalizePath(id)) },
+  { name: 'replays', test: /(script-query|what-if-query)[.]ts$/ },
+  // The rest is for queries that no figure sends, so the player leaves it out.
+  { name: 'app', test: (id) => !WORKER_ENTRY.test(normalizePath(id)) },
 ]
 
 /** The modules that declare `deferredComponent`s. */

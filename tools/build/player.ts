@@ -23,7 +23,7 @@ import { collectLicenses, LICENSES_PATH } from './licenses.ts'
 const ROOT = fileURLToPath(new URL('../..', import.meta.url))
 
 /** The files that a figure needs although its frame does not import them: the element's, the workers' and the fonts. */
-const UNIMPORTED_FILES = /^etcd-scope\.|^assets\/worker|\.woff2$/
+const UNIMPORTED_FILES = /^etcd-scope\.|^assets\/worker(?!\/app-)|\.woff2$/
 /** The files in `public/` that a figure needs. */
 const PUBLIC_FILES = ['workers.html']
 
