@@ -1,4 +1,4 @@
-/** What the page of 7fc877c15 has left in a browser. The sample also has what that page showed when it opened each part. */
+/** Browser storage written by the page of 7fc877c15. The sample also records the state that this page showed for each part. */
 import { within } from '@testing-library/dom'
 import { Storage } from 'happy-dom'
 import { readFileSync } from 'node:fs'
