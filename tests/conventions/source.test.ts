@@ -110,3 +110,10 @@ test('no source file builds the parameters of a URL by hand', () => {
     'use formatHashParams',
   ).toEqual([])
 })
+
+test('only one file of the page sends PLAY and PAUSE to the modes machine', () => {
+  const senders = SOURCE_FILES.filter(
+    (file) => !file.includes('.test.') && /send\(.*'(PLAY|PAUSE)'/.test(read(file)),
+  )
+  expect(senders).toEqual(['src/web/session/modes/playback-control.ts'])
+})

@@ -23,7 +23,7 @@ import { listFeatures, type WebFeature } from '../session/pages/features.ts'
 import { getPage, routeToStoryPage } from '../session/pages/pages.ts'
 import type { Route } from '../session/pages/route.ts'
 import { formatUrlHash } from '../session/url/format-url.ts'
-import { trackProgress, syncTempoToStory } from '../session/story/story-sync.ts'
+import { trackProgress } from '../session/story/track-progress.ts'
 import { summarizeCluster } from '../../model/frames/cluster-status.ts'
 import { EMPTY_URL_HASH_PARAMS } from '../session/url/url-keys.ts'
 
@@ -65,7 +65,6 @@ export function createSessionFromUrl(
   if (boot !== undefined) boot.retry = () => retryLoading(session)
   saveBeforeLeaving(session)
   trackProgress(session)
-  syncTempoToStory(session)
   if (location.hash.length < 2 && hasStartedCourse())
     import('./offer-to-continue.ts')
       .then(({ offerToContinue }) => offerToContinue(session))

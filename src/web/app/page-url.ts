@@ -27,7 +27,7 @@ import {
   runToUrlFields,
   settingsToUrlFields,
 } from '../session/url/format-url.ts'
-import { getPage, parseRoute, isDemoRoute } from '../session/pages/pages.ts'
+import { getPage, getShownRoute, parseRoute, isDemoRoute } from '../session/pages/pages.ts'
 import type { UrlDestination } from '../session/url/url-destination.ts'
 import { EMPTY_URL_HASH_PARAMS, type UrlHashParams, pickUrlSettings } from '../session/url/url-keys.ts'
 import { DEFAULT_VIEW_STATE } from '../session/store/initial-state.ts'
@@ -97,7 +97,7 @@ export function screenStateToUrlHash(screen: UrlScreenState, opened: UrlHashPara
   const spec = getPage(route.page)
   const url: UrlHashParams = {
     ...EMPTY_URL_HASH_PARAMS,
-    ...spec.print(route),
+    ...spec.print(getShownRoute(route, screen.story)),
     ...settingsToUrlFields(view, 'display', isDefault),
     allow: opened.allow,
   }

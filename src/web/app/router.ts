@@ -181,7 +181,13 @@ function urlInputs({ state, story, isInTour, isPlaying }: UrlScreenState): reado
     JSON.stringify(viewToUrlFields(view)),
     ...[route, state.kept.id, view.showsSideView, isInTour, isRunPrivate(state)],
     ...[run.recording, playback.speed, isPlaying, story.phase, story.context.settings],
-    ...[story.context.answer, story.context.part, story.context.student],
+    ...[
+      story.context.source,
+      story.context.step,
+      story.context.answer,
+      story.context.part,
+      story.context.student,
+    ],
     ...(isResting ? [moment?.pos.at, moment?.pos.seq] : []),
   ]
 }

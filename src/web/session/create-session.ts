@@ -1,18 +1,20 @@
 import { createActor } from 'xstate'
-import { createStore } from 'zustand/vanilla'
 
 import { WorkerClient } from './run/worker-client.ts'
 import type { WorkerConnection } from './run/worker-connection.ts'
 import type { Recording } from '../../model/recording/recording.ts'
-import type { AppState, UiViewState } from './store/app-state.ts'
+import type { UiViewState } from './store/app-state.ts'
+import { createAppStore, type AppStore } from './store/app-store.ts'
+import { repairView } from './store/repair-view.ts'
 import { createInitialAppState } from './store/initial-state.ts'
 import { FramePlayer } from './run/frame-player.ts'
 import { SideFramePlayer } from './run/side-frame-player.ts'
-import { uiModesMachine } from './modes/modes.ts'
+import { selectPlaybackMode, uiModesMachine } from './modes/modes.ts'
+import { PlaybackControl } from './modes/playback-control.ts'
 import { NoticePublisher } from './notice-publisher.ts'
 import { createStepPlayer } from './steps/step-player.ts'
 import { WorkerRunManager } from './run/run-manager.ts'
-import type { StoryActor } from './story/story-state.ts'
+import { isStoryMoving, type StoryActor } from './story/story-state.ts'
 import { formatSessionLink } from './url/session-link.ts'
 import type { Session } from './session.ts'
 import { createStoryActor } from './story/story-actor.ts'
@@ -67,10 +69,18 @@ export interface SessionOptions extends FirstRun {
  */
 export function createSession(options: SessionOptions): Session {
   const { mainSession, isLive = false } = options
-  const store = createStore<AppState>(() => createInitialAppState(options.view, options.speed, isLive))
+  const store: AppStore = createAppStore(
+    createInitialAppState(options.view, options.speed, isLive),
+    (state) => notices.dropIfStale(repairView(state, isStoryMoving(story.getSnapshot()))),
+  )
   const modes = mainSession?.modes ?? createActor(uiModesMachine)
+  const playback = new PlaybackControl(modes, store)
   const client = new WorkerClient({
-    onReset: (reset) => frames.receiveReset(reset),
+    onReset: (reset) => {
+      const before = store.getState().run
+      frames.receiveReset(reset)
+      if (store.getState().run.version !== before.version) keeper.recordChange(before, reset.reason)
+    },
     onFrames: (batch) => frames.receiveFrames(batch),
     onCrash: (crash) => {
       run.halt(crash, frames.micros())
@@ -79,17 +89,22 @@ export function createSession(options: SessionOptions): Session {
   })
   let isLoading = true
   const commands: CommandQueue = new CommandQueue({
-    handle: (command, sender) => handleCommand(parts, handlers, command, sender),
+    handle: (command, sender) => handleCommand(parts, tourMethods, handlers, command, sender),
     isLoading: () => isLoading,
+    isNotifying: () => store.isNotifying(),
   })
+  const playing = { store, modes, playback, client, commands, readPace: () => readCapabilities(parts).pace }
   const frames: FramePlayer =
     mainSession === undefined
-      ? new FramePlayer(store, modes, client, commands, (why) => pauseAtRunEnd(modes, story, notices, why))
-      : new SideFramePlayer(store, client, commands, mainSession)
-  const notices = new NoticePublisher(store)
+      ? new FramePlayer(playing, (why) => pauseAtRunEnd(parts, why))
+      : new SideFramePlayer(playing, mainSession)
+  const notices = new NoticePublisher(store, ({ moment }) => ({
+    mode: selectPlaybackMode(modes.getSnapshot()),
+    pos: frames.currentPos(moment),
+  }))
   const run: WorkerRunManager = new WorkerRunManager(client, options.spawn, store, notices)
   const recording = (): Recording => store.getState().run.recording ?? first.value.recording
-  const core = { store, modes, commands, client, run, frames, notices }
+  const core = { store, modes, playback, commands, client, run, frames, notices }
   const player = createStepPlayer(core)
   const story: StoryActor = createStoryActor({ ...core, player })
   const parts: SessionParts = { ...core, player, story }
@@ -100,11 +115,11 @@ export function createSession(options: SessionOptions): Session {
       : keeper.findForUrl(options.openedUrl.to, options.openedUrl.runId)
 
   const stopFollowingModes = syncFramesWithMode(parts)
-  const stopWatchingPresence = mainSession === undefined ? startModes(modes, options.play) : () => undefined
+  const stopWatchingPresence = mainSession === undefined ? startModes(parts, options.play) : () => undefined
   const stopFollowingView = syncOpenedMember(parts)
   const methods = createCommandMethods(store, commands.dispatch)
   const tourMethods = createTourMethods(parts, isLive, () => methods.resetRun(), options.tour)
-  const navigation = createPageNavigator(parts, keeper, options.leaveApp)
+  const navigation = createPageNavigator(parts, keeper, () => tourMethods.endTour(), options.leaveApp)
   const { embed, handlers: embedHandlers, stop: stopEmbedPlayer } = createEmbedPlayer(parts, options)
   const handlers: CommandHandlers = {
     ...createRunHandlers(parts, first.value),
@@ -132,10 +147,6 @@ export function createSession(options: SessionOptions): Session {
     isLoading = store.getState().status.kind === 'loading' || story.getSnapshot().phase === 'loading'
     if (isLoading !== wasLoading) commands.wake()
   }
-  const syncPace = (): void => frames.setPace(readCapabilities(parts).pace)
-  syncPace()
-  store.subscribe(syncPace)
-  story.subscribe(syncPace)
   store.subscribe(updateLoading)
   story.subscribe(updateLoading)
   commands.actor.start()

@@ -29,6 +29,8 @@ export interface TourStep {
 
 export interface TourState {
   readonly isActive: boolean
+  /** Whether the last step has been shown. */
+  readonly isComplete: boolean
 }
 
 export interface TourMethods {
@@ -38,6 +40,8 @@ export interface TourMethods {
   canStartTour(): boolean
   /** Starts the tour in the cluster view. A cluster that the reader has changed is reset first. */
   startTour(): Promise<void>
+  /** Records that the last step is on screen. The reader's next action or change of view then ends the tour. */
+  completeTour(): void
   /** Ends the tour, also for later visits. The run goes on. */
   endTour(): void
 }
@@ -48,19 +52,19 @@ export function createTourMethods(
   resetRun: () => Promise<void>,
   initial: Partial<TourState> = {},
 ): TourMethods {
-  const tour = createStore<TourState>(() => ({ isActive: false, ...initial }))
+  const tour = createStore<TourState>(() => ({ isActive: false, isComplete: false, ...initial }))
   const endTour = (): void => {
     if (!tour.getState().isActive) return
     setTourCompleted(true)
-    tour.setState({ isActive: false })
+    tour.setState({ isActive: false, isComplete: false })
   }
-  store.subscribe(
-    ({ route }, before) =>
-      route !== before.route && (route.page !== 'playground' || isDemoRoute(route)) && endTour(),
-  )
   return {
     tour,
     endTour,
+    completeTour: () => {
+      setTourCompleted(true)
+      tour.setState({ isComplete: true })
+    },
     canStartTour: () => {
       const { route, run } = store.getState()
       return (
@@ -76,9 +80,18 @@ export function createTourMethods(
       if (store.getState().run.userActions.length > 0) await resetRun()
       changeView(store, { stage: CLUSTER_VIEW, selection: null })
       setTourCompleted(false)
-      tour.setState({ isActive: true })
+      tour.setState({ isActive: true, isComplete: false })
     },
   }
+}
+
+/**
+ * Ends a completed tour if a command has changed the run or left the cluster view.
+ * @param before The state from before that command.
+ */
+export function endCompletedTour(methods: TourMethods, before: AppState, { run, view }: AppState): void {
+  const hasMovedOn = run.userActions.length !== before.run.userActions.length || view.stage.kind !== 'cluster'
+  if (hasMovedOn && methods.tour.getState().isComplete) methods.endTour()
 }
 
 /**

@@ -50,7 +50,6 @@ export class LiveFollower {
   /** Earlier cues were skipped on purpose. */
   private since: SimMicros = 0
   private lingersUntilMs = 0
-  private activeAtMs = 0
   private jumpedAtMs = 0
   private isUpdating = false
   /** Set if the worker failed to catch up. Only the user tries again. */
@@ -59,6 +58,7 @@ export class LiveFollower {
   constructor(session: Session) {
     this.session = session
     setInterval(() => this.update(), UPDATE_MILLIS)
+    setInterval(() => this.isFollowing && session.modes.send({ type: 'INTERACTION' }), ACTIVITY_MILLIS)
     // New frames may hold a milestone, at which the playhead must stop before it moves again.
     session.store.subscribe(({ run }, before) => run.activities !== before.run.activities && this.update())
     session.modes.subscribe(() => this.update())
@@ -179,10 +179,6 @@ export class LiveFollower {
     const { session, traffic } = this
     const { live, modes } = session
     const nowMs = performance.now()
-    if (nowMs - this.activeAtMs > ACTIVITY_MILLIS) {
-      this.activeAtMs = nowMs
-      modes.send({ type: 'INTERACTION' })
-    }
     if (!isPlayheadAdvancing(modes.getSnapshot())) return
     const { simulatedTo } = session.store.getState().run
     const lag = this.until - at

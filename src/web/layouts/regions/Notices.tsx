@@ -9,10 +9,8 @@ import { ETCDSCOPE_VERSION } from '../../../model/recording/recording.ts'
 import { useApp, useSession } from '../../session/session-context.tsx'
 import kit from '../../ui/kit/controls.module.css'
 import styles from './Notices.module.css'
-import { selectPlaybackMode, type PlaybackMode } from '../../session/modes/modes.ts'
-import { comparePos, type Pos } from '../../../model/position.ts'
-import { isReplayMismatch } from '../../../model/errors/user-error.ts'
-import type { AppState, Notice } from '../../session/store/app-state.ts'
+import { isEndOfRunNotice, staysUntilAction } from '../../session/notice-publisher.ts'
+import type { Notice } from '../../session/store/app-state.ts'
 
 /**
  * Shows the current error or info notice in place of the caption until it is dismissed, so it covers no member and
@@ -136,9 +134,8 @@ const ERROR_DURATION_MS = 6000
 const MS_PER_CHARACTER = 100
 
 /**
- * Dismisses the notice after a timeout or once the user has moved to another moment. Returns event handlers that pause
- * the timeout on hover or focus. Notices that offer a button, or report an invalid URL or a replay mismatch, stay until
- * the user's first action or until dismissed, and those about the end of the run until the user rewinds.
+ * Dismisses the notice after a timeout, unless it offers a button or stays until it is stale. Returns event handlers that
+ * pause the timeout on hover or focus.
  */
 function useNoticeAutoDismiss() {
   const session = useSession()
@@ -146,18 +143,6 @@ function useNoticeAutoDismiss() {
   // Stores the notice id, because an element removed under the pointer never gets `pointerleave`.
   const [held, hold] = useState<number | null>(null)
   const isHeld = notice !== null && held === notice.id
-  useEffect(() => {
-    if (notice === null) return
-    const snapshot = (): PlaybackSnapshot => ({
-      ...session.store.getState(),
-      mode: selectPlaybackMode(session.modes.getSnapshot()),
-      pos: session.currentPos(),
-    })
-    const before = snapshot()
-    return session.store.subscribe((now) => {
-      if (now.notice === notice && isStale(notice, before, snapshot())) session.dismissNotice()
-    })
-  }, [notice, session])
   useEffect(() => {
     if (notice === null || isHeld || hasOffer(notice) || staysUntilAction(notice) || isEndOfRunNotice(notice))
       return
@@ -176,36 +161,8 @@ function useNoticeAutoDismiss() {
   }
 }
 
-type PlaybackSnapshot = Pick<AppState, 'run' | 'moment' | 'route' | 'view'> & {
-  readonly mode: PlaybackMode
-  readonly pos: Pos
-}
-
-/**
- * Returns whether a notice is stale because the user has since acted or moved to another moment. A new epoch proves
- * neither: opening a member and pausing fast playback both reload the same moment.
- */
-function isStale(notice: Notice, before: PlaybackSnapshot, now: PlaybackSnapshot): boolean {
-  if (notice.continues !== undefined && now.route !== before.route) return true
-  // Loading the URL's own run clears the last action.
-  if (notice.continues !== undefined || staysUntilAction(notice))
-    return now.run.lastAction !== null && now.run.lastAction !== before.run.lastAction
-  if (isEndOfRunNotice(notice)) return (now.moment?.pos.at ?? 0) < (before.moment?.pos.at ?? 0)
-  if (now.run.recording !== before.run.recording || now.mode === 'scrubbing') return true
-  return before.mode === 'paused' && now.mode === 'paused' && comparePos(before.pos, now.pos) !== 0
-}
-
 function hasOffer({ continues, offersReset }: Notice): boolean {
   return continues !== undefined || offersReset === true
-}
-
-function staysUntilAction({ error, ...notice }: Notice): boolean {
-  if (notice.staysUntilAction === true) return true
-  return error !== null && (error.why === 'several' || isReplayMismatch(error))
-}
-
-function isEndOfRunNotice({ error }: Notice): boolean {
-  return error?.why === 'run-ends' || error?.why === 'memory-full'
 }
 
 function displayDurationMs({ tone, text, explanation = '' }: Notice): number {

@@ -12,6 +12,8 @@ interface CommandQueueDeps {
   readonly handle: (command: Command, sender: Sender) => CommandOutcome | Promise<CommandOutcome>
   /** Returns whether the worker is starting or a story is loading. Call `wake` when that changes. */
   readonly isLoading: () => boolean
+  /** Returns whether the store is calling its subscribers. A command that one of them gives starts afterward. */
+  readonly isNotifying: () => boolean
 }
 
 /**
@@ -31,7 +33,7 @@ export class CommandQueue {
     this.deps = deps
     this.actor = createActor(
       commandMachine.provide({
-        guards: { isUnsettled: ({ context }) => this.isUnsettled(context.waiting) },
+        guards: { isUnsettled: ({ context }) => deps.isNotifying() || this.isUnsettled(context.waiting) },
         actors: {
           handle: fromCallback<CommandMachineEvent, QueuedCommand>(({ input, sendBack }) => {
             const outcome = this.start(input.command, input.sender)
@@ -49,7 +51,7 @@ export class CommandQueue {
     )
   }
 
-  /** If the queue is idle, the command starts before this returns. */
+  /** If the queue is idle, the command starts before this returns, unless a subscriber of the store has given it. */
   readonly dispatch: Dispatch = (command, sender = 'page') =>
     new Promise((resolve) =>
       this.actor.send({ type: 'DISPATCH', queued: { command, sender, callers: [resolve] } }),

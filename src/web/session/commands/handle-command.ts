@@ -1,5 +1,6 @@
 import { instantOf } from '../../../model/playhead-time.ts'
 import type { SessionParts } from '../session-parts.ts'
+import { endCompletedTour, type TourMethods } from '../tour.ts'
 import {
   COMMAND_EFFECTS,
   type Command,
@@ -16,6 +17,7 @@ const PRESSES: readonly CommandType[] = ['act', 'writeSample', 'readSample', 'is
 /** Handles a command whose turn has come: checks that it is allowed, runs its handler, and ends the steps that it interrupts. */
 export function handleCommand<T extends CommandType>(
   parts: SessionParts,
+  tour: TourMethods,
   handlers: CommandHandlers,
   command: Command<T>,
   sender: Sender,
@@ -29,6 +31,7 @@ export function handleCommand<T extends CommandType>(
   const hasInterrupted = watchForInterruption(parts, type)
   const finish = (outcome?: CommandOutcome): CommandOutcome => {
     if (hasInterrupted()) player.send({ type: 'CLOSE' })
+    endCompletedTour(tour, before, store.getState())
     const { notice } = store.getState()
     return { ...outcome, ...(notice !== null && notice !== before.notice && { notice }) }
   }

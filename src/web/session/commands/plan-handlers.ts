@@ -5,7 +5,6 @@ import type { CatalogTranslator } from '../../../i18n/catalog.ts'
 import { partsToPlainText } from '../../../i18n/text-part.ts'
 import { createCatalogTranslator } from '../../../i18n/translator.ts'
 import { setView } from '../methods/view-methods.ts'
-import { selectPlaybackMode } from '../modes/modes.ts'
 import type { SessionParts } from '../session-parts.ts'
 import { compileAction } from '../steps/step.ts'
 import type { CommandHandlers } from './command.ts'
@@ -13,7 +12,7 @@ import { readCapabilities } from '../capabilities.ts'
 
 /** Creates the handlers of the commands that record several timed inputs as one undo step. */
 export function createPlanHandlers(parts: SessionParts) {
-  const { store, frames, run, modes, notices, player, commands } = parts
+  const { store, frames, run, modes, playback, notices, player, commands } = parts
   const reportObstacle = (goal: PlanGoal, obstacle: PlanObstacle): void => {
     const t = createCatalogTranslator('showMe', store.getState().view.lang)
     const present = store.getState().moment?.world.members.map(({ name }) => name) ?? []
@@ -33,10 +32,9 @@ export function createPlanHandlers(parts: SessionParts) {
       // Its caption announces what follows, so it cannot wait for Play.
       if (goal.kind === 'ask-for-votes' && motion === 'full' && modes.getSnapshot().context.isPausedByUser)
         await commands.perform({ type: 'playFreely', endsPause: true })
-      const now = modes.getSnapshot()
       // The steps wait for a user who has paused, unless that user is spared all motion.
-      const waitsForPlay = now.context.isPausedByUser && (motion === 'full' || !canSeek)
-      const skipsSteps = selectPlaybackMode(now) !== 'playing' && !waitsForPlay
+      const waitsForPlay = modes.getSnapshot().context.isPausedByUser && (motion === 'full' || !canSeek)
+      const skipsSteps = !playback.isPlaying() && !waitsForPlay
       const response = run.reportIfError(
         await run.request({ kind: 'plan', at: frames.actionPos(), goal, skipsSteps }),
       )

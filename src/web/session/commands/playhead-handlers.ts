@@ -1,11 +1,11 @@
 import { instantOf, isMidInstant, type PlayheadTime } from '../../../model/playhead-time.ts'
 import { comparePos, posAtEndOfInstant, START_POS, type Pos } from '../../../model/position.ts'
-import { selectPlaybackMode } from '../modes/modes.ts'
 import type { SessionParts } from '../session-parts.ts'
 import type { CommandHandlers } from './command.ts'
 
 /** Creates the handlers of the commands that play, pause and move the playhead. */
-export function createPlayheadHandlers({ store, frames, run, modes, player }: SessionParts) {
+export function createPlayheadHandlers(parts: SessionParts) {
+  const { store, frames, run, modes, playback, player } = parts
   /** The worker is needed only for a position outside the loaded frames. */
   const seek = async (to: Pos): Promise<void> => {
     const pos =
@@ -14,27 +14,23 @@ export function createPlayheadHandlers({ store, frames, run, modes, player }: Se
     frames.seekPhase(to.at)
   }
   const scrub = (at: PlayheadTime): Promise<void> => seek(posAtEndOfInstant(Math.max(0, at)))
-  const pause = (isByUser = false): void => modes.send({ type: 'PAUSE', isByUser })
-  const play = (): void => {
-    modes.send({ type: 'PLAY' })
-    player.send({ type: 'RESUME' })
-  }
+  const play = (): void => resumePlayback(parts)
   return {
     play,
     playFreely: ({ endsPause = false }) => {
       if (player.getSnapshot().hasTag('at-rest')) player.send({ type: 'CLOSE' })
       if (endsPause || !modes.getSnapshot().context.isPausedByUser) play()
     },
-    pause: ({ isByUser }) => pause(isByUser),
-    toggle: () => (selectPlaybackMode(modes.getSnapshot()) === 'playing' ? pause(true) : play()),
+    pause: ({ isByUser }) => playback.pause(isByUser),
+    toggle: () => (playback.isPlaying() ? playback.pause(true) : play()),
     chooseSpeed: ({ speed }) => player.send({ type: 'SPEED', speed }),
     step: async ({ n, unit }) => {
-      pause(true)
+      playback.pause(true)
       if (!frames.step(n, unit)) await run.seek({ kind: 'step', from: frames.currentPos(), n, unit })
     },
     seek: ({ to }) => seek(to),
     seekLandmark: async ({ direction, what }) => {
-      pause()
+      playback.pause()
       await run.seek({ kind: 'landmark', from: frames.currentPos(), direction, what })
     },
     pickRequest: async ({ span }) =>
@@ -49,4 +45,10 @@ export function createPlayheadHandlers({ store, frames, run, modes, player }: Se
     scrubEnd: () => modes.send({ type: 'SCRUB_END' }),
     moveLive: ({ move }) => run.source?.move(move),
   } satisfies Partial<CommandHandlers>
+}
+
+/** Does what the Play button does: it also goes on from a step that is waiting for the reader. */
+export function resumePlayback({ playback, player }: SessionParts): void {
+  playback.play()
+  player.send({ type: 'RESUME' })
 }

@@ -18,13 +18,12 @@ import type { FirstRun, SessionParts } from '../session-parts.ts'
 import { canPartition, createPartitionFault, findFaultTarget } from '../fault-inputs.ts'
 import type { Command, CommandHandlers, CommandOutcome } from './command.ts'
 import { WatchedLines } from './watched-lines.ts'
-import { selectPlaybackMode } from '../modes/modes.ts'
 import { hasActions } from '../work/kept-run.ts'
 import { changeView } from '../store/change-view.ts'
 
 /** Creates the handlers of the commands that change the run. They report errors as a notice. */
 export function createRunHandlers(parts: SessionParts, first: FirstRun) {
-  const { store, client, frames, run, modes, notices } = parts
+  const { store, client, frames, run, modes, playback, notices } = parts
   const watchedLines = new WatchedLines(parts)
   let sentForm: ClientFormFields | null = null
   /** Hides the invitation to act once the user has done so. */
@@ -59,8 +58,7 @@ export function createRunHandlers(parts: SessionParts, first: FirstRun) {
     })
     if (!response.ok) return { outputs: [Promise.resolve(toFailedOutput(response.error))] }
     dismissInvitation()
-    if (typed && selectPlaybackMode(modes.getSnapshot()) !== 'playing')
-      modes.send({ type: 'PLAY', onlyFor: 'console' })
+    if (typed) playback.playFor('console')
     if (watch && isAwaited)
       return { outputs: [watchedLines.watch(text, response.value, store.getState().run.version !== version)] }
     const { stdout, stderr, exit } = response.value

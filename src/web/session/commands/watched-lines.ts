@@ -2,7 +2,6 @@ import { comparePos, type SimMicros } from '../../../model/position.ts'
 import type { LineForecast, LineOutput } from '../../../model/protocol/queries.ts'
 import { findRecordingDivergence } from '../../../model/recording/recording.ts'
 import { keepAwake } from '../presence.ts'
-import { selectPlaybackMode } from '../modes/modes.ts'
 import type { SessionParts } from '../session-parts.ts'
 
 /** The output of a line that was undone, or whose playback the user has rewound. */
@@ -34,7 +33,7 @@ export class WatchedLines {
 
   /** Plays a line that the worker has just run, and resolves to its output at its end. */
   watch(text: string, forecast: LineForecast, isRecorded: boolean): Promise<LineOutput> {
-    const { modes, frames, player, commands } = this.parts
+    const { modes, playback, frames, player, commands } = this.parts
     if (comparePos(frames.pos(), forecast.seenAt) >= 0) return Promise.resolve(toOutput(forecast))
     const line: WatchedLine = { forecast, isRecorded }
     const allowSleep = keepAwake()
@@ -42,7 +41,7 @@ export class WatchedLines {
     this.playing.add(line)
     // A step would stop the playhead at its own end.
     player.send({ type: 'CLOSE' })
-    if (selectPlaybackMode(modes.getSnapshot()) !== 'playing') modes.send({ type: 'PLAY', onlyFor: 'script' })
+    playback.playFor('script')
     let last = frames.currentPos()
     return new Promise((resolve) => {
       const check = (): void => {

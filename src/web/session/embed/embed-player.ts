@@ -9,6 +9,7 @@ import { PLAYGROUND_ROUTE } from '../pages/route.ts'
 import { compileAction } from '../steps/step.ts'
 import type { SessionParts, FirstRun } from '../session-parts.ts'
 import type { Command, CommandHandlers } from '../commands/command.ts'
+import { resumePlayback } from '../commands/playhead-handlers.ts'
 import { listPendingCommands } from '../commands/command-machine.ts'
 import { getDetailLevel, isAttemptingTask } from '../story/story-state.ts'
 import { isPlayingOrHidden } from '../modes/modes.ts'
@@ -67,7 +68,7 @@ const MAX_SOLUTION_MS = 12_000
  * @param start The run that the embed's URL names.
  */
 export function createEmbedPlayer(deps: SessionParts, start: FirstRun) {
-  const { store, modes, frames, player, story, commands } = deps
+  const { store, modes, playback, frames, player, story, commands } = deps
   const { embed: settings, stage: startView } = store.getState().view
   // A shared moment can be rewound to its beginning.
   const slider = createEmbedSlider(deps, settings?.playground === undefined ? 0 : (start.at?.at ?? 0))
@@ -103,13 +104,8 @@ export function createEmbedPlayer(deps: SessionParts, start: FirstRun) {
     if (!shallow(next, before)) status.setState(next)
   }
 
-  const play = (): Promise<void> | void => {
-    if (hasEnded()) return startOver()
-    modes.send({ type: 'PLAY' })
-    player.send({ type: 'RESUME' })
-  }
-
-  const pause = (): void => modes.send({ type: 'PAUSE' })
+  const play = (): Promise<void> | void => (hasEnded() ? startOver() : resumePlayback(deps))
+  const pause = (): void => playback.pause()
 
   const slide = async (index: number): Promise<void> => {
     if (findStory()?.slider == null) return
@@ -132,7 +128,7 @@ export function createEmbedPlayer(deps: SessionParts, start: FirstRun) {
       detail: hasLayer(detail, 'list') || hasLayer(detail, 'log') ? detail : FULL_DETAIL_LEVEL,
     })
     await commands.perform(createTakeOverCommand(recording, at, isStory))
-    if (store.getState().view.motion === 'full') modes.send({ type: 'PLAY' })
+    playback.autoplay()
   }
 
   const restartExercise = async (): Promise<void> => {
@@ -181,7 +177,7 @@ export function createEmbedPlayer(deps: SessionParts, start: FirstRun) {
         route: routeToStoryPage(source, settings?.clip?.first ?? 0),
       })
       // While paused, the slider would skip to the end of a first step that moves.
-      modes.send({ type: 'PLAY' })
+      playback.play()
       if (sliderIndex !== undefined) story.send({ type: 'SLIDE', index: sliderIndex })
     } else {
       player.send({ type: 'CLOSE' })
@@ -194,7 +190,7 @@ export function createEmbedPlayer(deps: SessionParts, start: FirstRun) {
         options: { undo: [] },
       })
     }
-    modes.send({ type: 'PLAY' })
+    playback.play()
   }
 
   // A side-by-side session shares the modes of the main one, so it must unsubscribe when it ends.

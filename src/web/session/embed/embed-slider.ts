@@ -21,7 +21,7 @@ const EPSILON = 1e-6
  * @param startsAt The simulated time at which free play's slider starts, until the reader takes over.
  */
 export function createEmbedSlider(
-  { store, modes, frames, player, story, commands }: SessionParts,
+  { store, playback, frames, player, story, commands }: SessionParts,
   startsAt: SimMicros,
 ) {
   const findStep = (): CompiledStoryStep | undefined =>
@@ -64,7 +64,7 @@ export function createEmbedSlider(
   }
 
   const scrub = async (wanted: number): Promise<void> => {
-    modes.send({ type: 'PAUSE' })
+    playback.pause()
     const to = Math.min(1, Math.max(0, wanted))
     if (!isNarrating()) {
       const [fromMs, spanMs] = measureFreePlay()

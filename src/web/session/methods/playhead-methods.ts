@@ -38,9 +38,9 @@ export function createPlayheadMethods({ frames, modes, player }: SessionParts): 
     clock: () => frames.clock(),
     viewMs: (at) => frames.viewMs(at),
     atViewMs: (ms) => frames.atViewMs(ms),
-    cues: () => frames.cues(),
+    cues: () => frames.pacer.cues(),
 
-    setTempo: (factor) => frames.setTempo(factor),
+    setTempo: (factor) => frames.pacer.setTempo(factor),
     hurry: (factor) => player.send({ type: 'HURRY', factor }),
     skipAhead: (ms) => frames.skipAhead(ms),
     hold: () => {

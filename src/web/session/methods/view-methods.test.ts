@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { createStore } from 'zustand/vanilla'
 
 import { createHealthyTestWorld } from '../../../../tests/support/worlds.ts'
 import { START_POS } from '../../../model/position.ts'
-import { followInsideMember } from '../run/open-member.ts'
-import type { AppState, UiViewState } from '../store/app-state.ts'
+import { repairView } from '../store/repair-view.ts'
+import { createAppStore } from '../store/app-store.ts'
+import type { UiViewState } from '../store/app-state.ts'
 import { createInitialAppState } from '../store/initial-state.ts'
 import { createViewHandlers } from './view-methods.ts'
 import { LOGS_VIEW, createView } from '../../../model/view.ts'
@@ -74,11 +74,8 @@ test.each<
   ],
 ])('%s', (_, view, act, expected) => {
   const moment = { pos: START_POS, hash: '', world: createHealthyTestWorld(3), events: [] }
-  const store = createStore<AppState>(() => ({ ...createInitialAppState(view), moment }))
-  followInsideMember(
-    store,
-    () => false,
-    () => undefined,
+  const store = createAppStore({ ...createInitialAppState(view), moment }, (state) =>
+    repairView(state, false),
   )
   act(createViewHandlers(store))
   expect(store.getState().view).toMatchObject(expected)

@@ -1,17 +1,16 @@
 /** Connects the modes machine to the browser and to playback. */
 import { watchPresence } from '../presence.ts'
-import type { NoticePublisher } from '../notice-publisher.ts'
-import { isStoryNarrating, isStoryRecorded, type StoryActor } from '../story/story-state.ts'
-import { selectPlaybackMode, type UiModesActor } from './modes.ts'
+import { isStoryNarrating, isStoryRecorded } from '../story/story-state.ts'
+import { selectPlaybackMode } from './modes.ts'
 import type { SessionParts } from '../session-parts.ts'
 
 /**
  * Starts the machine and sends it the user's interactions. Returns a function that stops the latter. Of two side-by-side
  * sessions, only the main one does this.
  */
-export function startModes(modes: UiModesActor, play: boolean): () => void {
+export function startModes({ modes, playback }: SessionParts, play: boolean): () => void {
   modes.start()
-  if (play) modes.send({ type: 'PLAY' })
+  if (play) playback.play()
   return watchPresence({
     onInteraction: () => modes.send({ type: 'INTERACTION' }),
     onHidden: () => modes.send({ type: 'HIDE' }),
@@ -38,15 +37,13 @@ export function syncFramesWithMode({ store, frames, run, modes, commands }: Sess
 
 /** Pauses playback, which has reached the end of the run, and shows the reason. */
 export function pauseAtRunEnd(
-  modes: UiModesActor,
-  story: StoryActor,
-  notices: NoticePublisher,
+  { playback, story, notices }: SessionParts,
   why: 'run-ends' | 'memory-full',
 ): void {
   // The end of a recorded session needs no explanation.
   const isExpected = why === 'run-ends' && isStoryRecorded(story.getSnapshot())
   // A story's last step may be there, and the step player stops by itself.
   if (isExpected && isStoryNarrating(story.getSnapshot())) return
-  modes.send({ type: 'PAUSE' })
+  playback.pause()
   if (!isExpected) notices.showError({ why })
 }

@@ -11,7 +11,14 @@ import { FULL_DETAIL_LEVEL } from '../../../model/frames/layers.ts'
 import type { ParagraphPlace } from '../../../story/guide/passages.ts'
 import { LEARN_ROUTE, PLAYGROUND_ROUTE, type Route } from './route.ts'
 import { type IdentifiedRun, type RunOrigin, type UiViewState, isRunPrivate } from '../store/app-state.ts'
-import { bringsOwnRun, routeToStoryPage, type PageSpec, getPage, isDemoRoute } from './pages.ts'
+import {
+  bringsOwnRun,
+  getShownRoute,
+  routeToStoryPage,
+  type PageSpec,
+  getPage,
+  isDemoRoute,
+} from './pages.ts'
 import type { SessionParts } from '../session-parts.ts'
 import type { CommandHandlers } from '../commands/command.ts'
 import { CLUSTER_VIEW } from '../../../model/view.ts'
@@ -36,8 +43,14 @@ interface StoryOrigin {
  * Changes the top-level page. `app/router.ts` records each change in the URL and the browser history.
  * @param leaveApp Goes back to the page outside the app that has opened the story. Returns false if none has.
  */
-export function createPageNavigator(parts: SessionParts, keeper: RunKeeper, leaveApp?: () => boolean) {
-  const { store, frames, modes, story, player, commands, notices } = parts
+export function createPageNavigator(
+  parts: SessionParts,
+  keeper: RunKeeper,
+  endTour: () => void,
+  leaveApp?: () => boolean,
+) {
+  const { store, frames, modes, playback, story, player, commands, notices } = parts
+  const readRoute = (): Route => getShownRoute(store.getState().route, story.getSnapshot())
   let origin: StoryOrigin | null = null
 
   /** Whether the run is that of a recorded story. It must not outlive the story, outside of which nothing locks it. */
@@ -49,7 +62,7 @@ export function createPageNavigator(parts: SessionParts, keeper: RunKeeper, leav
     keeper.setAside()
     showPage(PLAYGROUND_ROUTE, 'new-run')
     const loaded = keeper.open(identify(createKeptRun(from, recording, at, plays)))
-    if (plays) modes.send({ type: 'PLAY' })
+    playback.autoplay()
     return loaded
   }
 
@@ -78,7 +91,9 @@ export function createPageNavigator(parts: SessionParts, keeper: RunKeeper, leav
     if (isNewRun) hasRecordedRun = false
     if (bringsOwnRun(route)) keeper.setAside()
     if (cause !== 'take-over') player.send({ type: 'CLOSE' })
-    store.setState(({ route: from, visit, view }) => ({
+    if (route.page !== 'playground' || isDemoRoute(route)) endTour()
+    const from = readRoute()
+    store.setState(({ visit, view }) => ({
       route,
       visit: isNewRun || (cause !== 'url' && !isSameHistoryEntry(from, route)) ? visit + 1 : visit,
       view: {
@@ -103,7 +118,7 @@ export function createPageNavigator(parts: SessionParts, keeper: RunKeeper, leav
     showPage(route, cause, lookup)
     notices.dismiss()
     player.send({ type: 'SPEED', speed: 'auto' })
-    if (cause !== 'url') modes.send({ type: store.getState().view.motion === 'full' ? 'PLAY' : 'PAUSE' })
+    if (cause !== 'url') playback.setPlaying(store.getState().view.motion === 'full')
   }
 
   /** Returns the run from which the reader has opened a demo, or several in a row. */
@@ -164,15 +179,10 @@ export function createPageNavigator(parts: SessionParts, keeper: RunKeeper, leav
     if (run === 'none' || (run === 'preview' && hasRecordedRun)) await leavePageRun()
   }
 
-  // The player moves between steps, and the story machine resolves a playlist to its first story.
   story.subscribe(({ phase, context }) => {
     if (context.source?.kind === 'demo' && (phase === 'takenOver' || phase === 'failed'))
       commands.followUp(endStoppedDemo)
-    const { route } = store.getState()
-    const { source, step } = context
     if (context.story !== null) hasRecordedRun = context.story.session !== undefined
-    if (route.page === 'story' && source !== null && (source !== route.source || step !== route.step))
-      store.setState({ route: { ...route, source, step } })
   })
 
   // The first run that is loaded after a story shows whether the user has returned to where they were.
@@ -180,11 +190,12 @@ export function createPageNavigator(parts: SessionParts, keeper: RunKeeper, leav
     if (origin === null || route.page === 'story' || recording === before.run.recording) return
     const from = origin
     origin = null
-    if (route.page === from.route.page && kept.id === from.runId) from.onReturn?.()
+    if (route.page === from.route.page && kept.id === from.runId && from.onReturn)
+      commands.followUp(from.onReturn)
   })
 
   const storyParent = (): PageSpec['storyParent'] => {
-    const { route } = store.getState()
+    const route = readRoute()
     if (route.page !== 'story' || route.source.id !== origin?.storyId) return undefined
     return getPage(origin.route.page).storyParent
   }
@@ -232,7 +243,7 @@ export function createPageNavigator(parts: SessionParts, keeper: RunKeeper, leav
       if (next === null) return
       keeper.setAside()
       showPage(PLAYGROUND_ROUTE, 'new-run')
-      modes.send({ type: next.value.isPlaying ? 'PLAY' : 'PAUSE' })
+      playback.setPlaying(next.value.isPlaying)
       await keeper.open(next)
       // The answer is in the list.
       changeView(store, { isListOpen: true, selection: null })

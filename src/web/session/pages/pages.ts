@@ -11,6 +11,7 @@ import {
   STORY_KINDS,
   withExerciseVersion,
 } from '../../../story/story-ref.ts'
+import type { StoryState } from '../story/story-state.ts'
 import type { AppState } from '../store/app-state.ts'
 import { EMPTY_URL_HASH_PARAMS, type UrlHashParams } from '../url/url-keys.ts'
 
@@ -129,6 +130,14 @@ export function parseRoute(keys: Partial<UrlHashParams>): Route {
 export function routeToStoryPage(source: StoryUrlRef, step = 0): Route {
   if (source.kind === 'demo') return { page: 'playground', demo: { source, step } }
   return { page: 'story', source, step, resumes: false, author: null }
+}
+
+/**
+ * Returns the route with the story and the step that are on screen. The store has those that were opened, and since then the
+ * player may have moved on, or a playlist may have been resolved to its first story.
+ */
+export function getShownRoute(route: Route, { context: { source, step } }: StoryState): Route {
+  return route.page === 'story' && source !== null ? { ...route, source, step } : route
 }
 
 export function isDemoRoute(route: Route): boolean {

@@ -1,41 +1,40 @@
 import type { StoreApi } from 'zustand/vanilla'
 
-import { hasHolds, PacingOptions, type PlaybackDirection } from './pacing-options.ts'
+import { Pacer, type PacerDeps } from './pacer.ts'
+import { findLoadedStep, findNewViolation, isPosLoaded } from './loaded-positions.ts'
 import type { WorkerClient } from './worker-client.ts'
 import type { SimFrameBatch, RunResetMessage } from '../../../model/protocol/messages.ts'
 import { isMidInstant, afterHold, type PlayheadTime } from '../../../model/playhead-time.ts'
-import { comparePos, END_OF_INSTANT_SEQ, type Pos, type SimMicros } from '../../../model/position.ts'
-import { STEP_EVENTS, type PlaybackStepUnit } from '../../../model/events/event-display.ts'
-import type { AppState, PlaybackFrame } from '../store/app-state.ts'
+import { END_OF_INSTANT_SEQ, type Pos, type SimMicros } from '../../../model/position.ts'
+import type { PlaybackStepUnit } from '../../../model/events/event-display.ts'
+import type { AppState } from '../store/app-state.ts'
 import { appendSimFrames, applyRunReset, applyPlayheadPos } from '../store/reducers.ts'
 import { isPlayheadAdvancing, selectPlaybackMode, type UiModesActor } from '../modes/modes.ts'
-import {
-  Playhead,
-  type PlaybackSpeed,
-  type PlayheadClock,
-  type PlaybackPace,
-} from '../../../playback/playhead.ts'
-import { isStop } from '../../../playback/milestone-timing.ts'
-import type { Cue } from '../../../playback/schedule.ts'
-import { getOpenedMemberOfView } from '../../../model/frames/storage.ts'
-import { findStepInFrames, SimulationLookAhead } from '../../../playback/loaded-frames.ts'
+import type { PlaybackControl } from '../modes/playback-control.ts'
+import { Playhead, type PlaybackSpeed, type PlayheadClock } from '../../../playback/playhead.ts'
+import { SimulationLookAhead } from '../../../playback/loaded-frames.ts'
 import type { CommandQueue } from '../commands/command-queue.ts'
-import type { Capabilities } from '../capabilities.ts'
 
 /**
  * Cap in milliseconds on the time between two animation frames, so that playback does not jump after the tab has slept.
  */
 const MAX_FRAME_MS = 500
-const PACE_EVERY_MS = 200
+
+export interface FramePlayerDeps extends PacerDeps {
+  readonly playback: PlaybackControl
+  readonly client: WorkerClient
+  readonly commands: CommandQueue
+}
 
 /**
  * Moves the playhead through the loaded frames, publishes the current moment and keeps the worker simulating ahead.
- * It connects src/playback to the store, the modes and the worker. Positions outside those frames are requested through
- * `WorkerRunManager`.
+ * Its `pacer` decides the speed. Positions outside those frames are requested through `WorkerRunManager`.
  */
 export class FramePlayer {
+  readonly pacer: Pacer
   protected readonly store: StoreApi<AppState>
   private readonly modes: UiModesActor
+  private readonly playback: PlaybackControl
   /** The playhead advances only while this is idle. */
   protected readonly commands: CommandQueue
   /** Called when the playhead reaches the maximum run length, or the time at which the run's memory is full. */
@@ -43,28 +42,21 @@ export class FramePlayer {
   protected readonly head = new Playhead()
   private readonly ahead: SimulationLookAhead
   private lastFrameMs: number | null = null
-  private lastPaceMs = -Infinity
-  private direction: PlaybackDirection | null = null
   private readonly advanceListeners = new Set<(ms: number) => void>()
   private memoryFullAt: SimMicros | null = null
-  private readonly pacing = new PacingOptions()
   /** Whether the playhead has played on through batched frames since its last jump, so that the picture may lag behind it. */
   private isBetweenBatches = false
   /** The real ms of playback since the user's last press, for as long as the playhead has waited for the worker. Otherwise null. */
   private stalledMs: number | null = null
 
-  constructor(
-    store: StoreApi<AppState>,
-    modes: UiModesActor,
-    client: WorkerClient,
-    commands: CommandQueue,
-    onRunEnd: (why: 'run-ends' | 'memory-full') => void,
-  ) {
-    this.store = store
-    this.modes = modes
-    this.commands = commands
+  constructor(deps: FramePlayerDeps, onRunEnd: (why: 'run-ends' | 'memory-full') => void) {
+    this.store = deps.store
+    this.modes = deps.modes
+    this.playback = deps.playback
+    this.commands = deps.commands
     this.onRunEnd = onRunEnd
-    this.ahead = new SimulationLookAhead((request) => client.simulateAhead(request))
+    this.pacer = new Pacer(deps, this.head)
+    this.ahead = new SimulationLookAhead((request) => deps.client.simulateAhead(request))
   }
 
   /** Returns the playhead's simulated time, which may be between two steps. */
@@ -84,7 +76,7 @@ export class FramePlayer {
       speed: this.store.getState().playback.speed,
       tempo: this.head.tempo,
       limit: this.limit(),
-      hasHolds: hasHolds(this.store.getState(), this.direction),
+      hasHolds: this.pacer.hasHolds(),
       restedAt: this.head.restedAt,
     }
   }
@@ -97,29 +89,20 @@ export class FramePlayer {
     return this.head.atViewMs(ms)
   }
 
-  cues(): readonly Cue[] {
-    this.updatePacing()
-    return this.head.cues()
-  }
-
   /** Handles an animation frame, advancing the playhead by the elapsed real time if playing. */
   frame(nowMs: number): void {
     const ms = Math.min(MAX_FRAME_MS, nowMs - (this.lastFrameMs ?? nowMs))
     this.lastFrameMs = nowMs
-    const { playback, run } = this.store.getState()
+    const { run } = this.store.getState()
     if (run.recording === null || selectPlaybackMode(this.modes.getSnapshot()) === 'halted') return
-    this.updatePacing()
+    this.pacer.update()
     const from = this.head.exact()
     if (this.commands.isIdle()) this.advance(ms)
     if (this.head.exact() > from) this.stalledMs = null
     else if (this.stalledMs !== null && this.isAdvancing()) this.stalledMs += ms
     for (const listener of this.advanceListeners) if (this.commands.isIdle()) listener(ms)
     this.keepAhead()
-    const isHolding = this.runningPace().reason === 'event-hold'
-    if (nowMs - this.lastPaceMs >= PACE_EVERY_MS || isHolding !== (playback.pace.reason === 'event-hold')) {
-      this.lastPaceMs = nowMs
-      this.publishPace()
-    }
+    this.pacer.publishIfDue(nowMs)
   }
 
   /** Plays `ms` of real time at once, as far as the loaded frames reach. */
@@ -129,40 +112,14 @@ export class FramePlayer {
 
   setSpeed(speed: PlaybackSpeed): void {
     this.store.setState(({ playback }) => ({ playback: { ...playback, speed } }))
-    this.updatePacing()
+    this.pacer.update()
     this.keepAhead()
-    this.publishPace()
-  }
-
-  setTempo(factor: number): void {
-    this.head.setTempo(factor)
-    this.publishPace()
-  }
-
-  setPace(pace: Capabilities['pace']): void {
-    this.pacing.kind = pace
+    this.pacer.publish()
   }
 
   /** Makes further frames batch at least `grain` simulated microseconds each, at any speed. */
   setMinGrain(grain: SimMicros): void {
     this.ahead.minGrain = grain
-  }
-
-  /** Multiplies the playback speed by a temporary factor, to reach an awaited position sooner. Pass 1 to reset. */
-  setSpeedBoost(factor: number): void {
-    this.head.boost = factor
-    this.publishPace()
-  }
-
-  /** Puts the playhead under the step player's control, or with null releases it. It then ignores invariant violations. */
-  direct(direction: PlaybackDirection | null): void {
-    this.direction = direction
-    this.updatePacing()
-  }
-
-  /** Lets a directed playhead advance up to `until`. */
-  extendTo(until: PlayheadTime): void {
-    if (this.direction !== null) this.direction = { ...this.direction, until, isResting: false }
   }
 
   /** Calls `listener` after every animation frame in which no command is pending, with its real milliseconds. Returns a function that stops that. */
@@ -178,9 +135,9 @@ export class FramePlayer {
 
   /** Publishes the played extent and the pace after a mode change. */
   handleModeChange(): void {
-    if (!this.isPlaying()) this.head.rest()
+    if (!this.playback.isPlaying()) this.head.rest()
     this.publishPosition()
-    this.publishPace()
+    this.pacer.publish()
   }
 
   /** Returns whether the loaded frames batch several simulation steps each. */
@@ -189,12 +146,13 @@ export class FramePlayer {
   }
 
   /** Returns the position of the displayed moment: an exact step, or else the playhead's, which may be just before an input. */
-  currentPos(): Pos {
-    const { moment } = this.store.getState()
+  currentPos(moment = this.store.getState().moment): Pos {
     const pos = this.head.pos()
     if (moment === null) return pos
     // A move back to the last batch could leave the step that is playing.
-    return (this.isBetweenBatches && this.direction === null) || moment.pos.at === pos.at ? moment.pos : pos
+    return (this.isBetweenBatches && this.pacer.direction === null) || moment.pos.at === pos.at
+      ? moment.pos
+      : pos
   }
 
   /**
@@ -214,7 +172,11 @@ export class FramePlayer {
    */
   skipStall(): void {
     const { playback, run } = this.store.getState()
-    const limit = Math.min(run.maxMicros, this.memoryFullAt ?? Infinity, this.direction?.until ?? Infinity)
+    const limit = Math.min(
+      run.maxMicros,
+      this.memoryFullAt ?? Infinity,
+      this.pacer.direction?.until ?? Infinity,
+    )
     if (this.stalledMs !== null && this.stalledMs > 0 && playback.speed === 'auto' && this.isAdvancing())
       this.head.advance(Math.min(MAX_FRAME_MS, this.stalledMs), playback.speed, limit)
     this.stalledMs = 0
@@ -222,25 +184,14 @@ export class FramePlayer {
 
   /** Moves to a position within the loaded frames. Returns false if it is outside them. */
   jump(to: Pos): boolean {
-    const { frames, simulatedTo } = this.store.getState().run
-    const first = frames[0]
-    if (this.ahead.coarse || first === undefined || comparePos(to, first.pos) < 0 || to.at > simulatedTo)
-      return false
-    // A reset covers only its own position, not later steps of the same instant.
-    if (frames.length === 1 && comparePos(to, first.pos) > 0) return false
+    if (this.ahead.coarse || !isPosLoaded(this.store.getState().run, to)) return false
     this.moveTo(to)
     return true
   }
 
   /** Moves `n` steps forward or back within the loaded frames. Returns false if the target is outside them. */
   step(n: number, unit: PlaybackStepUnit): boolean {
-    const { run, view } = this.store.getState()
-    const opened = getOpenedMemberOfView(view.stage)
-    const stops = new Set(
-      run.activities.milestones.flatMap((one) => (isStop(one, opened) ? one.event.id : [])),
-    )
-    const counts = unit === 'caption' ? ({ id }: { readonly id: number }) => stops.has(id) : STEP_EVENTS[unit]
-    const near = this.ahead.coarse ? null : findStepInFrames(run.frames, this.currentPos(), n, counts)
+    const near = this.ahead.coarse ? null : findLoadedStep(this.store.getState(), this.currentPos(), n, unit)
     if (near !== null) this.moveTo(near)
     return near !== null
   }
@@ -256,15 +207,15 @@ export class FramePlayer {
     this.ahead.restart(reset.pos, false)
     this.memoryFullAt = null
     this.store.setState((state) => applyRunReset(state, reset))
-    this.updatePacing()
+    this.pacer.update()
     this.keepAhead()
-    this.publishPace()
+    this.pacer.publish()
   }
 
   receiveFrames(report: SimFrameBatch): void {
     this.memoryFullAt = report.memoryFullAt
     this.store.setState((state) => appendSimFrames(state, report))
-    this.updatePacing()
+    this.pacer.update()
   }
 
   /** Moves the playhead on by `ms` of real time, if playback is running. */
@@ -279,37 +230,23 @@ export class FramePlayer {
 
   /** Returns the speed that the worker has to keep up with, in simulated seconds per real second. */
   protected speed(): number {
-    return this.runningPace().speed
-  }
-
-  /** Returns the pace that playback has while it is running. */
-  private runningPace(): PlaybackPace {
-    return this.head.pace(this.store.getState().playback.speed)
-  }
-
-  private updatePacing(): void {
-    const state = this.store.getState()
-    this.head.updatePacing(state.run.activities, this.pacing.read(state, this.direction))
+    return this.pacer.runningPace().speed
   }
 
   /** Returns the time that the playhead must not pass. */
   private limit(): PlayheadTime {
-    return Math.min(this.store.getState().run.simulatedTo, this.direction?.until ?? Infinity)
+    return Math.min(this.store.getState().run.simulatedTo, this.pacer.direction?.until ?? Infinity)
   }
 
   private jumpHead(to: Pos): void {
     this.head.jump(to)
     this.isBetweenBatches = false
-    if (!this.isPlaying() || this.direction?.isResting === true) this.head.rest()
-  }
-
-  private isPlaying(): boolean {
-    return selectPlaybackMode(this.modes.getSnapshot()) === 'playing'
+    if (!this.playback.isPlaying() || this.pacer.direction?.isResting === true) this.head.rest()
   }
 
   /** Returns whether playback is running, and neither held by the user nor resting at a step. */
   private isAdvancing(): boolean {
-    return isPlayheadAdvancing(this.modes.getSnapshot()) && this.direction?.isResting !== true
+    return isPlayheadAdvancing(this.modes.getSnapshot()) && this.pacer.direction?.isResting !== true
   }
 
   private moveTo(to: Pos): void {
@@ -318,7 +255,7 @@ export class FramePlayer {
     this.stalledMs = null
     this.store.setState((state) => applyPlayheadPos(state, to))
     this.keepAhead()
-    this.publishPace()
+    this.pacer.publish()
   }
 
   /** Publishes the moment that the playhead has reached, pausing at any invariant violation on the way. */
@@ -328,34 +265,19 @@ export class FramePlayer {
     const after = applyPlayheadPos(before, this.head.pos())
     // Between two steps, only `publishPosition` updates the store.
     if (after.moment === before.moment) return
-    const violation = this.direction !== null ? null : findNewViolationFrame(before, after)
+    const violation = this.pacer.direction !== null ? null : findNewViolation(before, after)
     if (violation === null) {
       this.store.setState(after)
       return
     }
-    this.jumpHead(violation.pos)
-    this.store.setState(applyPlayheadPos(before, violation.pos))
-    this.modes.send({ type: 'PAUSE' })
+    this.jumpHead(violation)
+    this.store.setState(applyPlayheadPos(before, violation))
+    this.playback.pause()
   }
 
   /** Records how far the run has been played. Called before the playhead jumps. */
   private publishPosition(): void {
     this.store.setState((state) => applyPlayheadPos(state, this.head.pos()))
-  }
-
-  /** Publishes the speed and the reason for it, if they have changed. */
-  private publishPace(): void {
-    const { playback } = this.store.getState()
-    const pace = this.displayedPace()
-    if (pace.reason !== playback.pace.reason || pace.speed !== playback.pace.speed)
-      this.store.setState({ playback: { ...playback, pace } })
-  }
-
-  private displayedPace(): PlaybackPace {
-    const pace = this.runningPace()
-    if (!this.isPlaying()) return { speed: pace.speed, reason: 'paused' }
-    if (this.modes.getSnapshot().hasTag('held')) return { speed: 0, reason: 'user-hold' }
-    return pace.reason === 'event-hold' ? { speed: 0, reason: 'event-hold' } : pace
   }
 
   private keepAhead(): void {
@@ -365,14 +287,4 @@ export class FramePlayer {
     if (status.kind === 'ready' && run.recording !== null)
       this.ahead.ensureAhead(this.head.pos(), this.speed())
   }
-}
-
-/**
- * Returns the frame of the run's first invariant violation if it occurred between two states, so that playback can
- * pause there.
- */
-function findNewViolationFrame(before: AppState, after: AppState): PlaybackFrame | null {
-  if (before.moment === null || before.moment.world.violations.length > 0) return null
-  if (after.moment === null || after.moment.world.violations.length === 0) return null
-  return before.run.frames.find((frame) => frame.world.violations.length > 0) ?? null
 }

@@ -1,6 +1,7 @@
 import type { LiveRunExtension, WorkerResult } from '../../../model/protocol/messages.ts'
 import type { Pos, SimMicros } from '../../../model/position.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
+import { resumePlayback } from '../commands/playhead-handlers.ts'
 import type { LiveRunSource } from './run-manager.ts'
 import type { SessionParts } from '../session-parts.ts'
 import type { PlaybackSpeed } from '../../../playback/playhead.ts'
@@ -28,7 +29,8 @@ export interface LiveRunControls {
   isCoarse(): boolean
 }
 
-export function createLiveRunControls({ frames, run, client, modes, player }: SessionParts): LiveRunControls {
+export function createLiveRunControls(parts: SessionParts): LiveRunControls {
+  const { frames, run, client, player } = parts
   return {
     open: (start, source) => {
       run.source = source
@@ -40,10 +42,10 @@ export function createLiveRunControls({ frames, run, client, modes, player }: Se
     reset: (pos) => run.seek({ kind: 'pos', pos }),
     play: (speed) => {
       player.send({ type: 'SPEED', speed })
-      modes.send({ type: 'PLAY' })
-      player.send({ type: 'RESUME' })
+      resumePlayback(parts)
     },
-    stopAt: (until) => frames.direct(until === null ? null : { until, hasHolds: true, isResting: false }),
+    stopAt: (until) =>
+      frames.pacer.direct(until === null ? null : { until, hasHolds: true, isResting: false }),
     setMinGrain: (grain) => frames.setMinGrain(grain),
     isCoarse: () => frames.isCoarse(),
   }

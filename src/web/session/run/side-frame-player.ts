@@ -1,13 +1,8 @@
-import type { StoreApi } from 'zustand/vanilla'
-
 import { instantOf, type PlayheadTime } from '../../../model/playhead-time.ts'
 import { posAtEndOfInstant } from '../../../model/position.ts'
 import type { PlayheadClock } from '../../../playback/playhead.ts'
 import type { Session } from '../session.ts'
-import type { AppState } from '../store/app-state.ts'
-import type { WorkerClient } from './worker-client.ts'
-import { FramePlayer } from './frame-player.ts'
-import type { CommandQueue } from '../commands/command-queue.ts'
+import { FramePlayer, type FramePlayerDeps } from './frame-player.ts'
 
 /** If the main playhead is further than this beyond the simulated time, seek instead of playing to catch up. */
 const MAX_CATCH_UP_MICROS = 2_000_000
@@ -18,9 +13,9 @@ const IDLE_SPEED = 0.1
 export class SideFramePlayer extends FramePlayer {
   private readonly main: Session
 
-  constructor(store: StoreApi<AppState>, client: WorkerClient, commands: CommandQueue, main: Session) {
+  constructor(deps: FramePlayerDeps, main: Session) {
     // Only the main run ends playback.
-    super(store, main.modes, client, commands, () => undefined)
+    super(deps, () => undefined)
     this.main = main
   }
 

@@ -1,8 +1,10 @@
 import type { ActivityRow } from '../../../model/activities/rows.ts'
 import { posAtEndOfInstant } from '../../../model/position.ts'
+import type { PlaybackSpeed } from '../../../playback/playhead.ts'
 import { findReplayEnd, listShownMilestones } from '../../../playback/shown-milestones.ts'
 import type { SessionParts } from '../session-parts.ts'
-import { chainSteps } from './step.ts'
+import type { AppState } from '../store/app-state.ts'
+import { chainSteps, type StepSequence } from './step.ts'
 
 /** A replay is slowed until it has this long for each milestone, but not to more than the second figure in all. */
 const [MS_PER_MILESTONE, MAX_STRETCHED_MS] = [2500, 10_000]
@@ -18,11 +20,8 @@ export async function replayRow(
   const shown = listShownMilestones(row, stage)
   const { at, seq } = findReplayEnd(row, stage).event
   const from = posAtEndOfInstant(Math.max(0, milestones[0].event.at - 1))
+  const speedAfter = findSpeedAfter(store.getState(), player.getSnapshot().context.sequence)
   // At a fixed speed, it would be over in a moment.
-  const {
-    playback: { speed },
-    run: { isLive },
-  } = store.getState()
   player.send({ type: 'SPEED', speed: 'auto' })
   if (!frames.jump(from)) await run.seek({ kind: 'pos', pos: from })
   const replayed = new Set(milestones.map(({ activity }) => activity))
@@ -30,11 +29,11 @@ export async function replayRow(
   const to = at === milestones[0].event.at ? posAtEndOfInstant(at + AFTERMATH_MICROS) : { at, seq }
   const minMs = Math.min(MAX_STRETCHED_MS, MS_PER_MILESTONE * Math.max(1, shown.length - 1))
   const steps = chainSteps([{ from, to, beats: [{ until: to.at + 1, minMs, maxMs: Infinity }], replayed }])
-  player.send({ type: 'OPEN', sequence: { kind: 'replay', isAutoplay: false, row: id, steps } })
-  if (speed === 'auto' || isLive) return
-  const watch = player.subscribe(({ context: { sequence } }) => {
-    if (sequence?.kind === 'replay') return
-    watch.unsubscribe()
-    if (sequence === null && store.getState().playback.speed === 'auto') player.send({ type: 'SPEED', speed })
-  })
+  player.send({ type: 'OPEN', sequence: { kind: 'replay', isAutoplay: false, row: id, steps, speedAfter } })
+}
+
+/** Returns the speed that the reader chose last, which a replay that is still open has replaced. */
+function findSpeedAfter({ playback: { speed }, run }: AppState, open: StepSequence | null): PlaybackSpeed {
+  if (run.isLive) return 'auto'
+  return speed === 'auto' && open?.kind === 'replay' ? open.speedAfter : speed
 }

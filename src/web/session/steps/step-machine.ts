@@ -169,6 +169,8 @@ export const stepMachine = setup({
     /** Hands the playhead back to free play. */
     release: () => undefined,
     applySpeed: () => undefined,
+    /** Brings back the speed from before a replay, unless the reader has chosen another during it. */
+    restoreSpeed: () => undefined,
   },
 }).createMachine({
   id: 'steps',
@@ -188,7 +190,10 @@ export const stepMachine = setup({
     SPEED: [{ guard: 'overridesStory', target: '.closed', actions: 'applySpeed' }, { actions: 'applySpeed' }],
   },
   states: {
-    closed: { entry: ['close', 'forgetView', 'release'], on: { HURRY: { actions: 'applySpeed' } } },
+    closed: {
+      entry: ['restoreSpeed', 'close', 'forgetView', 'release'],
+      on: { HURRY: { actions: 'applySpeed' } },
+    },
     starting: {
       always: [{ guard: or([not('isStory'), 'hasMotion']), target: 'moving' }, { target: 'seeking' }],
     },

@@ -38,7 +38,7 @@ test('a sequence plays to its last step, and Back, Next, Go, Play and Replay mov
     [2000, 'logs', false],
     [3000, 'cluster', true],
   ]
-  const sequence = { kind: 'replay', isAutoplay: true, steps: STEPS, row: 0 } as const
+  const sequence = { kind: 'replay', isAutoplay: true, steps: STEPS, row: 0, speedAfter: 'auto' } as const
   expect(await restAfter({ type: 'OPEN', sequence })).toEqual(last)
   expect(await restAfter({ type: 'NEXT' })).toEqual(last)
   expect(await restAfter({ type: 'BACK' })).toEqual(second)

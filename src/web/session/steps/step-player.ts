@@ -23,14 +23,14 @@ import { withMember } from '../../../model/view.ts'
 const SPEED_TOLERANCE = 0.05
 
 /**
- * Creates the step machine with its side effects, which move the playhead in follow-ups of the command queue. This is the only
- * module that sets the playback speed.
+ * Creates the step machine with its side effects, which move the playhead in follow-ups of the command queue.
  */
 export function createStepPlayer({
   store,
   frames,
   run,
   modes,
+  playback,
   notices,
   commands,
 }: Omit<SessionParts, 'player' | 'story'>): StepPlayer {
@@ -50,7 +50,12 @@ export function createStepPlayer({
 
   /** Stops the playhead and switches to a step's view. Resolves once its member is open, which would move the playhead. */
   const prepare = async (step: Step, isResting: boolean): Promise<void> => {
-    frames.direct({ until: frames.clock().at, hasHolds: step.hasHolds, isResting, replayed: step.replayed })
+    frames.pacer.direct({
+      until: frames.clock().at,
+      hasHolds: step.hasHolds,
+      isResting,
+      replayed: step.replayed,
+    })
     if (step !== viewed)
       store.setState(({ view }) => ({
         view: {
@@ -83,7 +88,7 @@ export function createStepPlayer({
     ({ input: { sequence, step, share }, sendBack }) => {
       passedShare = share
       return commands.followUp(async () => {
-        frames.setSpeedBoost(1)
+        frames.pacer.setSpeedBoost(1)
         await prepare(step, true)
         // Reloading would forget the pace of the later steps, by which a slider finds its places.
         await moveTo(step.to, sequence.isAutoplay && isLoaded(step.recording) ? null : step.recording)
@@ -130,7 +135,7 @@ export function createStepPlayer({
       const offset = await enter(active)
       if (!isLoaded(step.recording)) return sendBack({ type: 'CLOSE' })
       sendBack({ type: 'SHOWN' })
-      if (!sequence.isAutoplay && offset === null) modes.send({ type: 'PLAY' })
+      if (!sequence.isAutoplay && offset === null) playback.play()
       if (sequence.kind === 'action') dismissNotice = announce(step)
       playFrom(offset?.beat ?? 0)
     })
@@ -149,13 +154,13 @@ export function createStepPlayer({
         // Fast playback batches steps, so reload them at full resolution.
         cancel = commands.followUp(async () => {
           // At the beat's speed, the frames that follow would be batched again.
-          frames.setSpeedBoost(1)
+          frames.pacer.setSpeedBoost(1)
           await moveTo(posAtEndOfInstant(frames.clock().at))
           playFrom(index + 1)
         })
       }
       cancel = frames.onAdvance(update)
-      frames.extendTo(until)
+      frames.pacer.extendTo(until)
       update()
     }
     return () => {
@@ -169,7 +174,7 @@ export function createStepPlayer({
     let boost = 0
     return () => {
       const wanted = measureBeatFactor(step, index, (time) => frames.viewMs(time))
-      if (Math.abs(wanted - boost) > SPEED_TOLERANCE * boost) frames.setSpeedBoost((boost = wanted))
+      if (Math.abs(wanted - boost) > SPEED_TOLERANCE * boost) frames.pacer.setSpeedBoost((boost = wanted))
     }
   }
 
@@ -188,17 +193,21 @@ export function createStepPlayer({
       guards: { hasMotion: ({ context }) => hasMotion(defined(getStep(context), 'a sequence is open')) },
       actions: {
         play: ({ context }) => {
-          if (context.sequence?.isAutoplay === true && !isMotionReduced()) modes.send({ type: 'PLAY' })
+          if (context.sequence?.isAutoplay === true) playback.autoplay()
         },
-        pause: () => modes.send({ type: 'PAUSE' }),
+        pause: () => playback.pause(),
         forgetView: () => void (viewed = null),
         release: () => {
-          frames.direct(null)
-          frames.setSpeedBoost(1)
+          frames.pacer.direct(null)
+          frames.pacer.setSpeedBoost(1)
+        },
+        restoreSpeed: ({ context: { sequence } }) => {
+          if (sequence?.kind === 'replay' && store.getState().playback.speed === 'auto')
+            frames.setSpeed(sequence.speedAfter)
         },
         applySpeed: ({ event }) => {
           if (event.type === 'SPEED') frames.setSpeed(event.speed)
-          if (event.type === 'HURRY') frames.setSpeedBoost(event.factor)
+          if (event.type === 'HURRY') frames.pacer.setSpeedBoost(event.factor)
         },
       },
       actors: { move, seek, read },

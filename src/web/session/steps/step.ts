@@ -1,5 +1,6 @@
 /** The player's input. Stories, planned actions and replays each compile to a sequence of complete steps. */
 import type { Lang } from '../../../base/lang.ts'
+import type { PlaybackSpeed } from '../../../playback/playhead.ts'
 import type { Recording } from '../../../model/recording/recording.ts'
 import { formatStepCaption } from '../../../i18n/captions.ts'
 import type { RichTextPart } from '../../../i18n/text-part.ts'
@@ -57,8 +58,13 @@ export type StepSequence = {
   | { readonly kind: 'story'; readonly steps: readonly CompiledStoryStep[]; readonly story: PlayedStory }
   /** The waits of a planned action, such as adding a member. Free play continues after them. */
   | { readonly kind: 'action'; readonly steps: readonly Step[]; readonly planned: readonly PlannedStep[] }
-  /** One step that replays the row of *What happened* with this ID. */
-  | { readonly kind: 'replay'; readonly steps: readonly Step[]; readonly row: number }
+  /** One step that replays the row of *What happened* with this ID, at the automatic speed. */
+  | {
+      readonly kind: 'replay'
+      readonly steps: readonly Step[]
+      readonly row: number
+      readonly speedAfter: PlaybackSpeed
+    }
 )
 
 /** The things that the reader was pointing at, which a step's view clears. */

@@ -26,6 +26,7 @@ import type { PlaygroundView, View } from '../../../model/view.ts'
  * animation frame: the exact playhead lives in the session.
  */
 export interface AppState {
+  /** The page as it was opened. `getShownRoute` adds the step that a story has reached since. */
   readonly route: Route
   /** Counts the navigations that need a new history entry. */
   readonly visit: number

@@ -1,11 +1,9 @@
 import { createActor, fromCallback, fromPromise, toObserver, type ActorRefFrom, type Observer } from 'xstate'
 import { shallow } from 'zustand/shallow'
-import type { StoreApi } from 'zustand/vanilla'
 
 import { defined } from '../../../base/assert.ts'
 import type { Lang } from '../../../base/lang.ts'
 import type { StoryUrlRef } from '../../../story/story-ref.ts'
-import { selectPlaybackMode } from '../modes/modes.ts'
 import { getStoryStep, type StepPlayer } from '../steps/step-machine.ts'
 import type { StepSequence } from '../steps/step.ts'
 import { compileStory, viewOfCaption } from './compile-story.ts'
@@ -17,12 +15,14 @@ import {
   type LoadedStory,
   type StoryMachineContext,
 } from './story-machine.ts'
-import type { AppState } from '../store/app-state.ts'
 import type { StoryLoaderDeps } from './story-loader.ts'
 import type { SessionParts } from '../session-parts.ts'
 import { positionOfStep } from './story-position.ts'
-import { type StoryState, deriveStoryState, type StoryActor } from './story-state.ts'
+import { type StoryState, deriveStoryState, isTermsExercise, type StoryActor } from './story-state.ts'
 import { changeView } from '../store/change-view.ts'
+
+/** The factor on the automatic pace in an exercise about whole logs, whose election and repairs take 25 s at the usual one. */
+const TERMS_EXERCISE_TEMPO = 2
 
 /** The Markdown parser and the guide's pages are loaded with the first story. */
 const importLoader = () => import('./story-loader.ts')
@@ -39,7 +39,7 @@ export function createStoryActor({
   store,
   frames,
   run,
-  modes,
+  playback,
   client,
   player,
   commands,
@@ -47,6 +47,7 @@ export function createStoryActor({
 }: Omit<SessionParts, 'story'>): StoryActor {
   const { embed } = store.getState().view
   const isFigure = embed !== null
+  let isFast = false
   const compile = ({ source, story }: StoryMachineContext): StepSequence =>
     compileStory(defined(story, 'the story has loaded'), embed, isFigure || source?.kind === 'demo')
 
@@ -61,7 +62,7 @@ export function createStoryActor({
     if (event.type !== 'SLIDE') return index === 0 ? player.send({ type: 'OPEN', sequence }) : show(0)
     if (!player.getSnapshot().matches('moving')) return show(player.playedShare())
     // The start of a paused motion would not show what the slider changes.
-    if (selectPlaybackMode(modes.getSnapshot()) !== 'playing') return show(1)
+    if (!playback.isPlaying()) return show(1)
     player.send({ type: 'OPEN', sequence, index })
   }
 
@@ -91,6 +92,12 @@ export function createStoryActor({
         dropSteps: () => {
           if (player.getSnapshot().context.sequence?.kind === 'story') player.send({ type: 'CLOSE' })
         },
+        // While the exercise stays open, the user's choice holds.
+        applyTempo: ({ context }) => {
+          if (isFast === isTermsExercise(context)) return
+          isFast = !isFast
+          frames.pacer.setTempo(isFast ? TERMS_EXERCISE_TEMPO : 1)
+        },
         openTaskView: ({ context }) => {
           const caption = defined(context.story?.steps[0], 'a task has a caption')
           changeView(store, viewOfCaption(caption))
@@ -98,7 +105,7 @@ export function createStoryActor({
         startAttempt: () => {
           player.send({ type: 'CLOSE' })
           const { motion } = store.getState().view
-          modes.send({ type: motion === 'full' && !isFigure ? 'PLAY' : 'PAUSE' })
+          playback.setPlaying(motion === 'full' && !isFigure)
         },
       },
       actors: {
@@ -128,7 +135,7 @@ export function createStoryActor({
     if (position !== undefined && isOnScreen && position !== actor.getSnapshot().context.bookmark)
       actor.send({ type: 'REACHED', position })
   })
-  syncStoryLanguage(actor, store, loadStory)
+  syncStoryLanguage(actor, { store, commands }, loadStory)
   return combineWithPlayer(actor, player)
 }
 
@@ -162,7 +169,7 @@ function combineWithPlayer(actor: ActorRefFrom<typeof storyMachine>, player: Ste
 /** Reloads the story when the language changes, keeping the user's position. Both translations have the same blocks. */
 function syncStoryLanguage(
   actor: ActorRefFrom<typeof storyMachine>,
-  store: StoreApi<AppState>,
+  { store, commands }: Pick<SessionParts, 'store' | 'commands'>,
   loadStory: (request: StoryLoadRequest) => Promise<LoadedStory>,
 ): void {
   let requestedLang = ''
@@ -175,11 +182,12 @@ function syncStoryLanguage(
     if (requestedLang === lang) return
     requestedLang = lang
     void loadStory(toStoryLoadRequest(context)).then(
-      (loaded) => {
-        const isWanted = actor.getSnapshot().context.story === story && store.getState().view.lang === lang
-        if (isWanted && loaded.story.steps.length === story.steps.length)
-          actor.send({ type: 'TRANSLATE', loaded })
-      },
+      (loaded) =>
+        commands.followUp(() => {
+          const isWanted = actor.getSnapshot().context.story === story && store.getState().view.lang === lang
+          if (isWanted && loaded.story.steps.length === story.steps.length)
+            actor.send({ type: 'TRANSLATE', loaded })
+        }),
       // If loading fails, for example offline, keep the current language.
       () => undefined,
     )

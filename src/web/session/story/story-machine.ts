@@ -207,6 +207,8 @@ export const storyMachine = setup({
     /** Gives the player the captions of the new language. */
     updateCaptions: () => undefined,
     openTaskView: () => undefined,
+    /** Speeds playback up for an exercise about whole logs, and resets that afterward. */
+    applyTempo: () => undefined,
     /** Takes the playhead from the player, for the user to work on the task. */
     startAttempt: () => undefined,
     mark: assign(({ context: { furthest, bookmark, isLookup }, event }) => {
@@ -251,8 +253,8 @@ export const storyMachine = setup({
   context: CLOSED_STORY_CONTEXT,
   initial: 'closed',
   on: {
-    OPEN: { target: '.loading', actions: 'open' },
-    LEAVE: { target: '.closed', actions: 'close' },
+    OPEN: { target: '.loading', actions: ['open', 'applyTempo'] },
+    LEAVE: { target: '.closed', actions: ['close', 'applyTempo'] },
     TRANSLATE: { actions: ['translate', 'updateCaptions'] },
     TAKE_OVER: { actions: 'takeOver' },
     SIGN: { actions: 'sign' },
@@ -271,6 +273,7 @@ export const storyMachine = setup({
             actions: [
               assign(({ context, event }) => applyLoadedStory(context, event.output)),
               'openTaskView',
+              'applyTempo',
             ],
           },
           {
@@ -279,6 +282,7 @@ export const storyMachine = setup({
             actions: [
               assign(({ context, event }) => applyLoadedStory(context, event.output)),
               'openTaskView',
+              'applyTempo',
             ],
           },
           {

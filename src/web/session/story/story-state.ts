@@ -77,7 +77,7 @@ export function getStoryMode({ source, story }: StoryContext): 'story' | 'demo' 
 }
 
 /** Returns whether the open story is an exercise about whole logs, which has Campaign buttons. */
-export function isTermsExercise({ story }: StoryContext): boolean {
+export function isTermsExercise({ story }: Pick<StoryContext, 'story'>): boolean {
   return story?.task != null && story.steps[0]?.sideView.view === 'terms'
 }
 

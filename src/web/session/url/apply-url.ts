@@ -41,7 +41,7 @@ function takeStep(
   deps: ApplyUrlDeps,
   { to, runId }: Omit<Command<'openUrl'>, 'type'>,
 ): unknown {
-  const { store, story, player, modes, notices, commands, keeper, tour, navigate } = deps
+  const { store, story, player, playback, notices, commands, keeper, tour, navigate } = deps
   switch (step.do) {
     case 'set-aside':
       return keeper.setAside()
@@ -49,7 +49,7 @@ function takeStep(
       story.send({ type: 'LEAVE' })
       story.send({ type: 'HAND_BACK' })
       player.send({ type: 'CLOSE' })
-      return tour.setState({ isActive: to.isInTour })
+      return tour.setState({ isActive: to.isInTour, isComplete: false })
     case 'set-view':
       return setView(store, step.view)
     case 'set-speed':
@@ -74,7 +74,7 @@ function takeStep(
     case 'seek-in-step':
       return seekInStep(deps, to)
     case 'set-playing':
-      return modes.send({ type: to.play ? 'PLAY' : 'PAUSE' })
+      return playback.setPlaying(to.play)
     case 'play-or-pause':
       return commands.perform({ type: to.play ? 'play' : 'pause' })
     case 'check-replay': {
@@ -98,7 +98,7 @@ async function openRun(
 
 /** Does nothing if the story has no such answer. A time outside the step's motion leads to its end. */
 async function seekInStep(
-  { story, player, commands, frames, modes }: ApplyUrlDeps,
+  { story, player, commands, frames, playback }: ApplyUrlDeps,
   { url, play }: UrlDestination,
 ): Promise<void> {
   const wanted = { ...positionOfStep(story.getSnapshot().context.step), ...url.answer }
@@ -113,7 +113,7 @@ async function seekInStep(
   const share = measureShare(step, atPhase(url.at.at, 0.5), frames)
   if (share < 1) player.send({ type: 'SCRUB', index, share })
   await commands.settle()
-  modes.send({ type: play ? 'PLAY' : 'PAUSE' })
+  playback.setPlaying(play)
 }
 
 /** Returns a warning if a shared link has replayed to a different state than it did for its author, or else null. */

@@ -1,7 +1,7 @@
 /** Plans the steps that open a URL. `apply-url.ts` executes them. */
 import type { PlaybackSpeed } from '../../../playback/playhead.ts'
 import { isSameHistoryEntry } from '../pages/navigation.ts'
-import { getPage, isDemoRoute } from '../pages/pages.ts'
+import { getPage, getShownRoute, isDemoRoute } from '../pages/pages.ts'
 import type { Route } from '../pages/route.ts'
 import type { AppState, UiViewState } from '../store/app-state.ts'
 import type { StoryMachineEvent } from '../story/story-machine.ts'
@@ -126,7 +126,7 @@ function planStory(to: UrlDestination, route: Route<'story'>, from: Origin): rea
 
 /** Beyond the loaded steps, only opening the story again finds its last step or its task. */
 function isStepOfOpenStory(route: Route<'story'>, from: Origin): boolean {
-  if (from === null || !isSameHistoryEntry(from.route, route)) return false
+  if (from === null || !isSameHistoryEntry(getShownRoute(from.route, from.story), route)) return false
   return from.story.phase === 'here' && from.story.context.story?.steps[route.step] !== undefined
 }
 

@@ -5,6 +5,7 @@ import {
   hasSameSetup,
   PLAYGROUND_START_POS,
 } from '../../../model/recording/default-recordings.ts'
+import type { RunResetMessage } from '../../../model/protocol/messages.ts'
 import { isPlayingOrHidden } from '../modes/modes.ts'
 import { bringsOwnRun } from '../pages/pages.ts'
 import type { LoadRecordingOptions } from '../run/run-manager.ts'
@@ -15,6 +16,7 @@ import type {
   KeptWhatIf,
   AppState,
   RunOrigin,
+  RunState,
   UiViewState,
 } from '../store/app-state.ts'
 import { changeView } from '../store/change-view.ts'
@@ -43,7 +45,10 @@ export class RunKeeper {
   constructor(parts: Omit<SessionParts, 'story'>, isPersistent: boolean) {
     this.parts = parts
     this.runs = new WorkStore(RUNS, isPersistent)
-    parts.store.subscribe((now, before) => this.handleChange(now, before))
+    parts.store.subscribe(({ run, moment }, before) => {
+      if (this.loading === null && (moment !== before.moment || run.seenTo !== before.run.seenTo))
+        this.saveSoon()
+    })
     let wasPlaying = false
     parts.modes.subscribe((modes) => {
       if (wasPlaying !== isPlayingOrHidden(modes)) this.saveSoon(true)
@@ -84,14 +89,14 @@ export class RunKeeper {
 
   /** Like `open`, and also restores how the run was playing. Without a run, opens the default playground. */
   resume(run: IdentifiedRun | undefined): Promise<void> {
-    const { store, player, modes } = this.parts
+    const { store, player, playback } = this.parts
     const playsByDefault = store.getState().view.motion === 'full'
     const next =
       run ?? identify(createKeptRun('new', DEFAULT_RECORDING, PLAYGROUND_START_POS, playsByDefault))
     this.setAside()
     player.send({ type: 'CLOSE' })
     player.send({ type: 'SPEED', speed: next.value.screen?.playback.speed ?? 'auto' })
-    modes.send({ type: next.value.isPlaying ? 'PLAY' : 'PAUSE' })
+    playback.setPlaying(next.value.isPlaying)
     return this.open(next)
   }
 
@@ -137,6 +142,22 @@ export class RunKeeper {
       hasActions(value) && (kept.origin === 'new' || (kept.origin === 'link' && !kept.hasOwnRun))
     this.runs.save(kept.id, isClaimed ? { ...value, origin: 'own' } : value)
     if (isClaimed) this.name(kept.id, 'own', value.whatIf)
+  }
+
+  /**
+   * Saves the run after an action, an undo, a redo or a load has changed it.
+   * @param before The run as it was until then.
+   */
+  recordChange(before: RunState, reason: RunResetMessage['reason']): void {
+    if (this.loading !== null) return
+    const { run, kept } = this.parts.store.getState()
+    const isOtherSetup =
+      run.recording !== null && before.recording !== null && !hasSameSetup(run.recording, before.recording)
+    const losesWork = (hasActions(before) && !hasActions(run)) || (kept.whatIf !== undefined && isOtherSetup)
+    // A loaded run must not be saved over the work that it has replaced.
+    if (reason === 'load' && losesWork)
+      this.name(createWorkId(), kept.origin === 'own' || kept.origin === 'link' ? 'new' : kept.origin)
+    this.save()
   }
 
   /** Returns the run on screen as it is now, or null if none has loaded. */
@@ -206,22 +227,6 @@ export class RunKeeper {
 
   stop(): void {
     clearTimeout(this.timer)
-  }
-
-  private handleChange({ run, kept, moment }: AppState, before: AppState): void {
-    if (this.loading !== null) return
-    if (run.version === before.run.version) {
-      if (moment !== before.moment || run.seenTo !== before.run.seenTo) this.saveSoon()
-      return
-    }
-    // Only loading another run empties the history. That run must not be saved over this one.
-    const isOther =
-      run.recording !== null &&
-      before.run.recording !== null &&
-      !hasSameSetup(run.recording, before.run.recording)
-    if ((hasActions(before.run) && !hasActions(run)) || (kept.whatIf !== undefined && isOther))
-      this.name(createWorkId(), kept.origin === 'own' || kept.origin === 'link' ? 'new' : kept.origin)
-    this.save()
   }
 
   private saveSoon(restarts = false): void {

@@ -7,7 +7,6 @@ import { focusPlayButton } from '../kit/focus.ts'
 import { useT } from '../kit/use-t.ts'
 import { ColumnContext } from '../shared/column-context.ts'
 import styles from './TourGuide.module.css'
-import { setTourCompleted } from '../../session/preferences.ts'
 import { CaptionAnnouncer } from '../captions/CaptionBar.tsx'
 
 /** Milliseconds for which the caption of the last action's outcome stays before the next step takes its place. */
@@ -37,14 +36,8 @@ export function TourGuide({ step }: { readonly step: TourStep }) {
   const fact = kind === 'write' ? t('write fact', step) : t(`${kind} fact`)
   const facts = { ...step, hasColumn: use(ColumnContext) }
   const task = kind === 'partition' || kind === 'heal' ? t(`${kind} task`) : t(`${kind} task`, facts)
-  // Whatever the reader does after the last step is free play.
   useEffect(() => {
-    if (kind !== 'end') return
-    setTourCompleted(true)
-    return session.store.subscribe(({ run, view }, before) => {
-      const hasActed = run.userActions.length !== before.run.userActions.length
-      if (hasActed || view.stage.kind !== 'cluster') session.endTour()
-    })
+    if (kind === 'end') session.completeTour()
   }, [session, kind])
   return (
     <section className={styles.guide} aria-label={t('name')} data-tour-step={kind}>

@@ -1,11 +1,7 @@
 import type { Session } from '../session.ts'
 import { isOwnStory } from '../../../story/story-ref.ts'
 import { getReachedStep, saveGuideProgress } from '../store/progress.ts'
-import { isTermsExercise } from './story-state.ts'
 import { readCapabilities } from '../capabilities.ts'
-
-/** The factor on the automatic pace in an exercise about whole logs, whose election and repairs take 25 s at the usual one. */
-const TERMS_EXERCISE_TEMPO = 2
 
 /**
  * Saves the user's place in each story of the guide. A story is finished only if no step was skipped. Opening one at a
@@ -27,16 +23,5 @@ export function trackProgress(session: Session): void {
     const isExercise = story.task !== null || story.beforeTask === true
     const ended = isInOrder && !isExercise && step === story.steps.length - 1
     saveGuideProgress(source, step, ended, isInOrder ? step : reached)
-  })
-}
-
-/** Speeds playback up when an exercise about whole logs opens, and resets it afterward. In between, the user's choice holds. */
-export function syncTempoToStory(session: Session): void {
-  let wasFast = false
-  session.story.subscribe(({ context }) => {
-    const isFast = isTermsExercise(context)
-    if (isFast === wasFast) return
-    wasFast = isFast
-    session.setTempo(isFast ? TERMS_EXERCISE_TEMPO : 1)
   })
 }

@@ -1,0 +1,137 @@
+import { shallow } from 'zustand/shallow'
+import type { StoreApi } from 'zustand/vanilla'
+
+import { getOpenedMemberOfView } from '../../../model/frames/storage.ts'
+import type { PlayheadTime } from '../../../model/playhead-time.ts'
+import { ActionList } from '../../../playback/action-list.ts'
+import type { PlaybackPace, Playhead } from '../../../playback/playhead.ts'
+import type { Cue } from '../../../playback/schedule.ts'
+import type { Capabilities } from '../capabilities.ts'
+import { selectPlaybackMode, type UiModesActor } from '../modes/modes.ts'
+import type { Step } from '../steps/step.ts'
+import type { AppState } from '../store/app-state.ts'
+
+/** The factor on the cues of a figure's task, whose reader is waiting for the outcome. */
+const TASK_SCALE = 0.4
+const PUBLISH_EVERY_MS = 200
+
+/** The limits within which the step player lets the playhead move. */
+interface PlaybackDirection {
+  /** The time at which the playhead stops. */
+  readonly until: PlayheadTime
+  readonly hasHolds: boolean
+  /** Whether the picture rests as if playback were paused. */
+  readonly isResting: boolean
+  readonly replayed?: Step['replayed']
+}
+
+export interface PacerDeps {
+  readonly store: StoreApi<AppState>
+  readonly modes: UiModesActor
+  /** Returns how free play is paced. */
+  readonly readPace: () => Capabilities['pace']
+}
+
+/** Decides how fast and how far the playhead may move, and publishes its speed in the store. */
+export class Pacer {
+  private readonly deps: PacerDeps
+  private readonly head: Playhead
+  private limits: PlaybackDirection | null = null
+  /** The user's actions as pacing takes them, and what that list was built from. */
+  private actions: { readonly list: ActionList; readonly sources: readonly unknown[] } | null = null
+  private publishedAtMs = -Infinity
+
+  constructor(deps: PacerDeps, head: Playhead) {
+    this.deps = deps
+    this.head = head
+  }
+
+  /** The limits that `direct` has set, or null in free play. */
+  get direction(): PlaybackDirection | null {
+    return this.limits
+  }
+
+  /** Puts the playhead under the step player's control, or with null releases it. It then ignores invariant violations. */
+  direct(direction: PlaybackDirection | null): void {
+    this.limits = direction
+    this.update()
+  }
+
+  /** Lets a directed playhead advance up to `until`. */
+  extendTo(until: PlayheadTime): void {
+    if (this.limits !== null) this.limits = { ...this.limits, until, isResting: false }
+  }
+
+  setTempo(factor: number): void {
+    this.head.setTempo(factor)
+    this.publish()
+  }
+
+  /** Multiplies the playback speed by a temporary factor, to reach an awaited position sooner. Pass 1 to reset. */
+  setSpeedBoost(factor: number): void {
+    this.head.boost = factor
+    this.publish()
+  }
+
+  cues(): readonly Cue[] {
+    this.update()
+    return this.head.cues()
+  }
+
+  /** Returns whether playback stops briefly at milestones. */
+  hasHolds(): boolean {
+    return this.deps.store.getState().playback.speed === 'auto' && this.limits?.hasHolds !== false
+  }
+
+  /** Returns the pace that playback has while it is running. */
+  runningPace(): PlaybackPace {
+    return this.head.pace(this.deps.store.getState().playback.speed)
+  }
+
+  /** Works out from the page's state which events the playhead slows down for. */
+  update(): void {
+    const { run, view } = this.deps.store.getState()
+    this.head.updatePacing(run.activities, {
+      opened: getOpenedMemberOfView(view.stage),
+      actions: this.listActions(),
+      hasHolds: this.hasHolds(),
+      scale: this.deps.readPace() === 'task' ? TASK_SCALE : 1,
+      replayed: this.limits?.replayed,
+    })
+  }
+
+  /** Publishes the speed and the reason for it, if they have changed. */
+  publish(): void {
+    const { playback } = this.deps.store.getState()
+    const pace = this.displayedPace()
+    if (pace.reason !== playback.pace.reason || pace.speed !== playback.pace.speed)
+      this.deps.store.setState({ playback: { ...playback, pace } })
+  }
+
+  /** Publishes a few times per second, and whenever a hold begins or ends. Called in every animation frame. */
+  publishIfDue(nowMs: number): void {
+    const wasHolding = this.deps.store.getState().playback.pace.reason === 'event-hold'
+    const isHolding = this.runningPace().reason === 'event-hold'
+    if (nowMs - this.publishedAtMs < PUBLISH_EVERY_MS && isHolding === wasHolding) return
+    this.publishedAtMs = nowMs
+    this.publish()
+  }
+
+  private displayedPace(): PlaybackPace {
+    const [pace, modes] = [this.runningPace(), this.deps.modes.getSnapshot()]
+    if (selectPlaybackMode(modes) !== 'playing') return { speed: pace.speed, reason: 'paused' }
+    if (modes.hasTag('held')) return { speed: 0, reason: 'user-hold' }
+    return pace.reason === 'event-hold' ? { speed: 0, reason: 'event-hold' } : pace
+  }
+
+  /** Returns the user's actions. The reader of a recording waits for its author's inputs in the same way. */
+  private listActions(): ActionList {
+    const { userActions, recording } = this.deps.store.getState().run
+    const recorded =
+      this.deps.readPace() === 'recording' && this.limits === null ? recording?.inputs : undefined
+    const sources = [userActions, recorded]
+    if (this.actions === null || !shallow(sources, this.actions.sources))
+      this.actions = { list: new ActionList(userActions, recorded?.at(-1)?.pos.at), sources }
+    return this.actions.list
+  }
+}
