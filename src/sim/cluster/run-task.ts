@@ -221,7 +221,10 @@ function defer(member: SimMember, task: SimTask): void {
 /** Requests that etcd's client library repeats after a timeout. A simulated client just keeps waiting for them. */
 const REPEATED_VERBS: readonly ClientRequest['verb'][] = ['get', 'lease-keep-alive', 'lease-timetolive']
 
-/** Starts a member's timeout for a request that it has just received from a client, unless the client gives up first. */
+/**
+ * Starts a member's timeout for a request that it has just received from a client, unless the client gives up first.
+ * DIFF(etcd): the timeout of a read that is queued behind another ReadIndex request starts only when its own is sent.
+ */
 function startServerTimeout(cluster: SimClusterState, member: SimMember, request: number): void {
   const open = findClientRequest(cluster, request)
   if (open === null || !hasServerTimeout(open.opened.what)) return
@@ -240,6 +243,8 @@ function expireServerTimeout(cluster: SimClusterState, member: SimMember, reques
   withMemberServer(cluster, member, (server, host) => {
     // A member that does not serve clients yet has not read the request.
     if (server.api.earlyRequests !== null) return startServerTimeout(cluster, member, request)
+    // etcd's read loop limits the wait for a read index, but not for its apply. A keep-alive has its own timeout.
+    if (server.reads.isConfirmed(request) && opened.what.verb !== 'lease-keep-alive') return
     const error = requestTimeoutError(server, opened, host)
     cancelRequest(server, request)
     host.respond(request, errorResponse(error))

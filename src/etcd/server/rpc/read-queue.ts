@@ -63,6 +63,10 @@ export class LinearizableReadQueue {
     return reads.some((read) => read.request === request)
   }
 
+  isConfirmed(request: number): boolean {
+    return this.confirmed.some(({ read }) => read.request === request)
+  }
+
   cancel(request: number): void {
     const others = (read: ServerRequest): boolean => read.request !== request
     this.next = this.next.filter(others)

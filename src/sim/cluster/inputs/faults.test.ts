@@ -364,3 +364,19 @@ it('a takeover cancels pending message faults and resets timers and latencies, b
   expect([sim.links.isCut('n3', 'n1'), sim.member('n3').status]).toEqual([true, 'down'])
   expect(sim.leader()!.server!.api.lessor.minTtl).toBe(2)
 })
+
+it('a read that has its read index waits for the member to catch up, even beyond the request timeout', () => {
+  const sim = clusterWithLeader()
+  const from = leaderOf(sim).name
+  const [to = ''] = followerNames(sim)
+  // The leader resends the entry after every heartbeat, so this holds it back for about 10 s.
+  for (let i = 0; i < 100; i++) sim.apply({ kind: 'drop-next', type: 'MsgApp', from, to })
+  const put = putAndWait(sim, from, 'a', '1')
+  const get = { verb: 'get', key: 'a', serializable: false } as const
+  const request = { verb: 'txn', compare: [], success: [get], failure: [] } as const
+  sim.apply({ kind: 'client', client: 'c1', request, to: [to], timeoutMicros: 20_000_000 })
+  runSimFor(sim, 15)
+  const txn = defined(traceEventsOfKind(sim, 'client-done').at(-1), 'the transaction has ended')
+  expect([txn.what.verb, txn.status]).toEqual(['txn', 'ok'])
+  expect(txn.at - put.at).toBeGreaterThan(8_000_000)
+})
