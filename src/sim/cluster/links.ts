@@ -1,6 +1,12 @@
 import type { MessageType } from '../../model/raft-state.ts'
 import type { Name } from '../../model/name.ts'
 import type { SimMicros } from '../../model/position.ts'
+import {
+  addLinkHeartbeats,
+  type AppendStream,
+  UNREACHABLE_AFTER_MICROS,
+  writeToStream,
+} from './append-stream.ts'
 
 /** Selects the next message of a given type on one link, to be dropped, duplicated or delayed. */
 export interface MessageFaultFilter {
@@ -10,9 +16,6 @@ export interface MessageFaultFilter {
   /** The extra latency of a delayed message. */
   readonly micros?: SimMicros
 }
-
-/** rafthttp's read timeout: how long an idle connection survives, and thus how long a silent cut goes unnoticed. */
-export const UNREACHABLE_AFTER_MICROS = 5_000_000
 
 /**
  * State of the links between members: reachability, latency and loss. Does not track messages. Each direction is keyed
@@ -37,6 +40,7 @@ export class SimNetworkLinks {
    * reads it.
    */
   private readonly lastArrival = new Map<Name, Map<Name, SimMicros>>()
+  private readonly appendStreams = new Map<string, AppendStream>()
 
   constructor(baseMicros: SimMicros, jitterMicros: SimMicros, lossPermille: number) {
     this.baseMicros = baseMicros
@@ -49,8 +53,22 @@ export class SimNetworkLinks {
     return this.slow.size === 0 ? this.baseMicros : (this.slow.get(`${from}>${to}`) ?? this.baseMicros)
   }
 
-  setLatency(from: Name, to: Name, micros: SimMicros): void {
-    this.slow.set(`${from}>${to}`, micros)
+  setLatency(from: Name, to: Name, micros: SimMicros, now: SimMicros): void {
+    const key = `${from}>${to}`
+    this.appendStreams.set(
+      key,
+      addLinkHeartbeats(this.appendStreams.get(key), now, this.latencyMicros(from, to)),
+    )
+    this.slow.set(key, micros)
+  }
+
+  /** Records a MsgApp sent now. Returns false if its stream hits the read timeout before the message arrives. */
+  writeAppend(from: Name, to: Name, now: SimMicros): boolean {
+    const key = `${from}>${to}`
+    const latency = this.latencyMicros(from, to)
+    const stream = writeToStream(addLinkHeartbeats(this.appendStreams.get(key), now, latency), now, latency)
+    this.appendStreams.set(key, stream)
+    return now >= stream.timesOutAt
   }
 
   /** Whether a fault is waiting for its message, or a link has its own latency. The stage shows neither. */
@@ -67,6 +85,7 @@ export class SimNetworkLinks {
     this.duplicateNext = []
     this.delayNext = []
     this.slow.clear()
+    this.appendStreams.clear()
   }
 
   /** Returns true if this direction is blocked by the partition or by an individual cut. */
@@ -163,6 +182,7 @@ export class SimNetworkLinks {
     for (const [key, value] of this.cutSince) copy.cutSince.set(key, value)
     for (const [key, value] of this.restored) copy.restored.set(key, value)
     for (const [from, last] of this.lastArrival) copy.lastArrival.set(from, new Map(last))
+    for (const [key, value] of this.appendStreams) copy.appendStreams.set(key, value)
     return copy
   }
 }

@@ -10,7 +10,7 @@ import { extractRequestId } from '../../etcd/server/payload.ts'
 import type { SimClusterState } from './cluster-state.ts'
 import type { SimFlight } from './flight.ts'
 import type { SimMember } from './member.ts'
-import { UNREACHABLE_AFTER_MICROS } from './links.ts'
+import { UNREACHABLE_AFTER_MICROS } from './append-stream.ts'
 import { haveLostEachOthersAddress, listensOnAdvertisedUrl, hasPeerReadTimeout } from './reachability.ts'
 import { findMachineInOtherCluster } from './cluster-identity.ts'
 
@@ -26,7 +26,10 @@ export function sendRaftMessage(
   const { links, at } = cluster
   const jitter = drawJitter(cluster.rngs.network, links.jitterMicros)
   const arrivesAt = links.reserveArrival(from.name, to.name, at, jitter)
-  const lost = links.lossPermille > 0 && cluster.rngs.network.chance(links.lossPermille, 1000)
+  const isRandomLoss = links.lossPermille > 0 && cluster.rngs.network.chance(links.lossPermille, 1000)
+  const isStreamLoss =
+    m.type === 'MsgApp' && !links.writeAppend(from.name, to.name, at) && hasPeerReadTimeout(cluster)
+  const lost = isRandomLoss || isStreamLoss
   const cutAt = links.cutAt(from.name, to.name)
   const why = findDropReason(cluster, from, to, m, { isCut: cutAt !== null, lost, hasDb: db !== null })
   const isSilent = cutAt !== null && at - cutAt >= UNREACHABLE_AFTER_MICROS

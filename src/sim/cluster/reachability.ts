@@ -1,7 +1,7 @@
 import { getReleaseBehavior } from '../../model/releases/releases.ts'
 import type { SimMicros } from '../../model/position.ts'
 import type { SimClusterState } from './cluster-state.ts'
-import { UNREACHABLE_AFTER_MICROS } from './links.ts'
+import { UNREACHABLE_AFTER_MICROS } from './append-stream.ts'
 import type { SimMember } from './member.ts'
 
 /**

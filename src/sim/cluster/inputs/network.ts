@@ -177,7 +177,7 @@ export const networkFaultHandlers = {
       return validateNetworkLink(cluster, from, to) ?? validateDuration(micros, MAX_INJECTED_DELAY_MICROS)
     },
     apply(cluster, input) {
-      cluster.links.setLatency(input.from, input.to, input.micros)
+      cluster.links.setLatency(input.from, input.to, input.micros, cluster.at)
     },
   },
 
