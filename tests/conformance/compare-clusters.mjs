@@ -49,6 +49,11 @@ export async function compareRealAndSimClusters(build, story, simulated, options
   return persistent ?? []
 }
 
+/** Returns the message of a failed comparison. The differences come first, because CI's summary keeps only the first lines. */
+export function describeDifferences(differs, script) {
+  return `real etcd (there) differs from the simulation (here):\n${differs.join('\n')}\n\nScript:\n${script}`
+}
+
 /**
  * Returns the client commands with different outcomes on real servers (`there`) and in the simulation (`here`), and the
  * members that exited on only one side. Real timing varies, so the simulation runs several seeds, and a command agrees

@@ -2,7 +2,7 @@ import { test } from 'vitest'
 
 import { defaultPatchRelease } from '../../src/model/releases/releases.ts'
 import { rotateColumns } from '../support/scale.ts'
-import { compareRealAndSimClusters, simulateStory } from './compare-clusters.mjs'
+import { compareRealAndSimClusters, describeDifferences, simulateStory } from './compare-clusters.mjs'
 import { installBinaryOrSkip } from './install.ts'
 import { PROCEDURES } from './procedures.ts'
 import { realEtcdBinary } from './programs.ts'
@@ -19,6 +19,6 @@ test.concurrent.for(CASES)(
   async ([release, , story, ours], context) => {
     const build = await installBinaryOrSkip(context, realEtcdBinary(release))
     const differs = await compareRealAndSimClusters(build, story, ours, { exact: true })
-    context.expect(differs, story.script).toEqual([])
+    context.expect(differs, describeDifferences(differs, story.script)).toEqual([])
   },
 )

@@ -25,7 +25,7 @@ const EVERY_REQUEST = [
   'etcdctl endpoint hashkv',
   'etcdctl snapshot save stalled.db',
 ]
-const TRANSACTIONS = ['put third 1', 'get fixed'].map(
+const [WRITE_TXN, READ_TXN] = ['put third 1', 'get fixed'].map(
   (op) => String.raw`printf '\n${op}\n\n\n' | etcdctl txn`,
 )
 
@@ -64,9 +64,12 @@ export function randomLeaderStallScript(seed) {
     request(rng.pick([`put color new${i}`, 'get color', 'get color --consistency=s']), randomEndpoint()),
   )
   const commands = [
+    // etcdctl sets no timeout for a transaction, so a write ends at the server's 7 s. Sent last, it would time out
+    // within 200 ms of the arrival of the last message that is delayed by 4 s. Sent first, it has over 2 s to spare.
+    ...(fault === 'late' ? [WRITE_TXN] : []),
     ...EVERY_REQUEST,
-    // A transaction has no timeout and is never retried, so on a real server that resumes, a race decides its outcome.
-    ...(fault === 'pause' ? [] : TRANSACTIONS),
+    // A transaction is never retried, so on a real server that resumes from a pause, a race decides its outcome.
+    ...{ disk: [WRITE_TXN, READ_TXN], late: [READ_TXN], pause: [] }[fault],
     // A real server's disk is slow only for its WAL, so it would defragment at full speed.
     ...(fault === 'disk' ? [] : ['etcdctl defrag']),
   ]

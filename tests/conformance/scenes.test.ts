@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 
 import { VERIFIED_RELEASES_BY_STORY } from '../../src/story/story.ts'
-import { compareRealAndSimClusters, simulateStory } from './compare-clusters.mjs'
+import { compareRealAndSimClusters, describeDifferences, simulateStory } from './compare-clusters.mjs'
 import { installBinaryOrSkip } from './install.ts'
 import { realEtcdBinary, CONFORMANCE_ETCD_RELEASES } from './programs.ts'
 import { scenesRunnableOnRealEtcd } from './real-scenes.mjs'
@@ -27,6 +27,6 @@ test.concurrent.for(CASES)(
     // timed-out write.
     const exact = VERIFIED_RELEASES_BY_STORY[name]?.includes(release) ?? false
     const differs = await compareRealAndSimClusters(build, scene, ours, { exact })
-    context.expect(differs, scene.script).toEqual([])
+    context.expect(differs, describeDifferences(differs, scene.script)).toEqual([])
   },
 )

@@ -2,7 +2,7 @@ import { test } from 'vitest'
 
 import { caseCount } from '../support/scale.ts'
 import { FIRST_FUZZ_SEED } from '../support/seeds.ts'
-import { compareRealAndSimClusters, simulateStory } from './compare-clusters.mjs'
+import { compareRealAndSimClusters, describeDifferences, simulateStory } from './compare-clusters.mjs'
 import { randomAddressScript } from './random-address-story.mjs'
 import { randomFaultScript } from './random-story.mjs'
 import { randomLeaderStallScript } from './random-stall-story.mjs'
@@ -27,6 +27,6 @@ test.concurrent.for(CASES)(
       ? await installBinaryOrSkip(context, straceBinary)
       : null
     const differs = await compareRealAndSimClusters(build, story, ours, { strace: tracer })
-    context.expect(differs, story.script).toEqual([])
+    context.expect(differs, describeDifferences(differs, story.script)).toEqual([])
   },
 )
