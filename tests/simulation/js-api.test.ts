@@ -180,3 +180,20 @@ test('after a crash, the state shows the member as down, and an earlier link’s
     error: 'replay-mismatch',
   })
 })
+
+test('a listener that throws does not let a loaded run overwrite the one before it', async () => {
+  const page = await api()
+  await page.act('crash n1')
+  const { id } = session!.store.getState().kept
+  const { recording } = session!.store.getState().run
+  const bug = new Error('a bug in the listener')
+  page.on('step', () => {
+    throw bug
+  })
+  const logged = vi.spyOn(console, 'error').mockImplementation(() => undefined)
+  onTestFinished(() => logged.mockRestore())
+  await page.load({ seed: 77 })
+  expect(logged).toHaveBeenCalledWith(bug)
+  session!.runs.save()
+  expect(session!.runs.listRecent()).toMatchObject([{ id, value: { recording } }])
+})

@@ -229,7 +229,14 @@ function listen<K extends ApiEvent['event']>(
 ): () => void {
   if (!PUBLIC_API_EVENT_NAMES.includes(eventName))
     throw new Error(`The event must be one of ${PUBLIC_API_EVENT_NAMES.join(', ')}.`)
-  const emit = listener as (e: ApiEvent) => void
+  const emit = (event: ApiEvent): void => {
+    try {
+      listener(event as ApiEventOf<K>)
+    } catch (error) {
+      // A bug in the caller's listener must not interrupt the change that it hears of.
+      console.error(error)
+    }
+  }
   if (eventName === 'lessonStep') return listenToLessons(session, emit)
   return session.store.subscribe((state, before) => {
     for (const event of apiEventsForStateChange(before, state)) {

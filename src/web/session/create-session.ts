@@ -78,8 +78,12 @@ export function createSession(options: SessionOptions): Session {
   const client = new WorkerClient({
     onReset: (reset) => {
       const before = store.getState().run
-      frames.receiveReset(reset)
-      if (store.getState().run.version !== before.version) keeper.recordChange(before, reset.reason)
+      try {
+        frames.receiveReset(reset)
+      } finally {
+        // If a subscriber throws, a loaded run must still not be saved over the reader's.
+        if (store.getState().run.version !== before.version) keeper.recordChange(before, reset.reason)
+      }
     },
     onFrames: (batch) => frames.receiveFrames(batch),
     onCrash: (crash) => {

@@ -40,7 +40,7 @@ export interface TourMethods {
   canStartTour(): boolean
   /** Starts the tour in the cluster view. A cluster that the reader has changed is reset first. */
   startTour(): Promise<void>
-  /** Records that the last step is on screen. The reader's next action or change of view then ends the tour. */
+  /** Records that the last step has been shown. The reader's next action or change of view then ends the tour. */
   completeTour(): void
   /** Ends the tour, also for later visits. The run goes on. */
   endTour(): void

@@ -14,6 +14,8 @@ export interface ViewStateMethods {
   hover(selection: AppSelection | null): void
   /** Changes view settings. In the playground, choosing a `panel` also opens Details. */
   setView(view: Partial<Omit<UiViewState, 'embed'>>): void
+  /** Sets the name on the open attempt. A command would update its field too late to keep the caret in place. */
+  setStudentName(name: string): void
   setFormOpen(isOpen: boolean): void
   updateForm(change: Partial<ClientFormFields>): void
 }
@@ -30,6 +32,7 @@ export function createViewStateMethods({ store, modes, story, commands }: Sessio
     },
     hover: (hover) => change({ hover }),
     setView: (view) => setView(store, view),
+    setStudentName: (student) => story.send({ type: 'SIGN', student }),
     setFormOpen: (isOpen) => {
       const canSend = readCapabilities({ store, story }).canAct
       modes.send({ type: isOpen && canSend ? 'OPEN_FORM' : 'CLOSE_FORM' })

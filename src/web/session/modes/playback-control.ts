@@ -21,7 +21,7 @@ export class PlaybackControl {
     this.modes.send({ type: 'PLAY' })
   }
 
-  /** Plays although the reader has not asked for it. Does nothing if they prefer reduced motion. */
+  /** Starts playback automatically, unless the reader prefers reduced motion. */
   autoplay(): void {
     if (this.store.getState().view.motion === 'full') this.play()
   }

@@ -34,6 +34,8 @@ interface StoryOrigin {
   readonly route: Route
   /** The ID of the playground's run at the time. */
   readonly runId: string | undefined
+  /** The run of a page that has its own. */
+  readonly pageRun?: IdentifiedRun | null
   readonly onReturn?: (() => void) | undefined
   /** The story that `openStory` opened. A URL may have replaced it since. */
   readonly storyId?: string
@@ -208,7 +210,8 @@ export function createPageNavigator(
       if (store.getState().route.page === 'story') return navigate(route)
       if (isDemoRoute(store.getState().route)) await closeDemo()
       const { route: from, kept } = store.getState()
-      origin = { route: from, runId: kept.id, onReturn, storyId: source.id }
+      const pageRun = bringsOwnRun(from) ? keeper.captureShown() : null
+      origin = { route: from, runId: kept.id, pageRun, onReturn, storyId: source.id }
       showPage(route, undefined, lookup)
     },
     takeOverStory: () => takeOverStory(parts, () => story.send({ type: 'TAKE_OVER', at: frames.clock().at })),
@@ -226,6 +229,10 @@ export function createPageNavigator(
       if (to === undefined && origin === null && leaveApp?.() === true) return
       const [from, last] = [origin, keeper.findLast()]
       showPage(to ?? from?.route ?? LEARN_ROUTE)
+      if (to === undefined && from?.pageRun != null && store.getState().status.kind !== 'halted') {
+        hasRecordedRun = false
+        return keeper.resume(from.pageRun)
+      }
       await leavePageRun()
       if (from !== null && to === undefined && !bringsOwnRun(from.route)) await keeper.restoreView(last)
     },

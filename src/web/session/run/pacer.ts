@@ -36,7 +36,8 @@ export interface PacerDeps {
 export class Pacer {
   private readonly deps: PacerDeps
   private readonly head: Playhead
-  private limits: PlaybackDirection | null = null
+  /** The step player's limits, or null in free play. Set it with `direct`. */
+  direction: PlaybackDirection | null = null
   /** The user's actions as pacing takes them, and what that list was built from. */
   private actions: { readonly list: ActionList; readonly sources: readonly unknown[] } | null = null
   private publishedAtMs = -Infinity
@@ -46,20 +47,15 @@ export class Pacer {
     this.head = head
   }
 
-  /** The limits that `direct` has set, or null in free play. */
-  get direction(): PlaybackDirection | null {
-    return this.limits
-  }
-
   /** Puts the playhead under the step player's control, or with null releases it. It then ignores invariant violations. */
   direct(direction: PlaybackDirection | null): void {
-    this.limits = direction
+    this.direction = direction
     this.update()
   }
 
   /** Lets a directed playhead advance up to `until`. */
   extendTo(until: PlayheadTime): void {
-    if (this.limits !== null) this.limits = { ...this.limits, until, isResting: false }
+    if (this.direction !== null) this.direction = { ...this.direction, until, isResting: false }
   }
 
   setTempo(factor: number): void {
@@ -80,7 +76,7 @@ export class Pacer {
 
   /** Returns whether playback stops briefly at milestones. */
   hasHolds(): boolean {
-    return this.deps.store.getState().playback.speed === 'auto' && this.limits?.hasHolds !== false
+    return this.deps.store.getState().playback.speed === 'auto' && this.direction?.hasHolds !== false
   }
 
   /** Returns the pace that playback has while it is running. */
@@ -96,7 +92,7 @@ export class Pacer {
       actions: this.listActions(),
       hasHolds: this.hasHolds(),
       scale: this.deps.readPace() === 'task' ? TASK_SCALE : 1,
-      replayed: this.limits?.replayed,
+      replayed: this.direction?.replayed,
     })
   }
 
@@ -128,7 +124,7 @@ export class Pacer {
   private listActions(): ActionList {
     const { userActions, recording } = this.deps.store.getState().run
     const recorded =
-      this.deps.readPace() === 'recording' && this.limits === null ? recording?.inputs : undefined
+      this.deps.readPace() === 'recording' && this.direction === null ? recording?.inputs : undefined
     const sources = [userActions, recorded]
     if (this.actions === null || !shallow(sources, this.actions.sources))
       this.actions = { list: new ActionList(userActions, recorded?.at(-1)?.pos.at), sources }

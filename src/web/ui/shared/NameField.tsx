@@ -17,8 +17,7 @@ export function StudentNameField(props: ComponentProps<'input'> & { readonly val
     <NameField
       required
       maxLength={MAX_STUDENT_NAME_LENGTH}
-      // A queued command would update the field too late to keep the caret in place.
-      onChange={({ target }) => session.story.send({ type: 'SIGN', student: target.value })}
+      onChange={({ target }) => session.setStudentName(target.value)}
       {...props}
     />
   )
