@@ -18,6 +18,8 @@ export interface WhatIfQuery {
   readonly change: WhatIfChange
   /** How far the original has been played. */
   readonly seenTo: SimMicros
+  /** The changed run, if it exists already. `actedAt` is the time of the reader's first action in it. */
+  readonly stored?: { readonly recording: Recording; readonly actedAt: SimMicros | undefined }
 }
 
 export interface WhatIfReport {
@@ -30,11 +32,26 @@ export interface WhatIfReport {
   readonly skipped: readonly SkippedInput[]
   /** In the order of time. */
   readonly differences: readonly RunDifference[]
-  /** The worst thing that happens only in the changed run, or null. */
+  /** The worst thing that the change causes, or null. */
   readonly harm: 'violation' | 'no-quorum' | 'failed-requests' | null
+  /** Set instead of `harm` if the differences may have another cause than the change. */
+  readonly mismatch: Mismatch | null
 }
 
-/** An input of the original that the changed run does not have. One without an `error` picks a single message. */
+/**
+ * Why two runs are not comparable.
+ *
+ * - `skipped`: an action could not be repeated.
+ * - `election`: an action had a leader in only one of them.
+ * - `role`: a fault or a repair was aimed at the leader in only one of them.
+ * - `chance`: on other seeds, the harm also occurs without the change, or does not occur with it.
+ */
+export type Mismatch = 'skipped' | 'election' | 'role' | 'chance'
+
+/**
+ * An input of the original that the changed run does not have, at the time when it was due there. One without an `error` picks a
+ * single message, or a member that has no counterpart.
+ */
 export interface SkippedInput extends RecordedInput {
   readonly error: UserError | null
 }

@@ -22,7 +22,7 @@ test('New cluster replays the actions on three members, marks what differs, surv
   await clickButton(page, 'Replay my actions')
   const expectMarks = (): void => {
     expect(getList(page)).toHaveTextContent('What if there were 3 members? The cluster loses its quorum.')
-    expect(getList(page)).toHaveTextContent(/n5 crashed\s*Skipped: /)
+    expect(getList(page)).not.toHaveTextContent('Skipped')
     expect(within(getList(page)).getAllByText('First difference.')).toHaveLength(1)
     expect(getList(page)).toHaveTextContent('Originally: Saved as rev 9')
   }
@@ -59,4 +59,47 @@ test('Why? of an election offers each rival, who then wins', async () => {
   expect(getList(page)).toHaveTextContent(
     /n2 is elected leader of term 3\s*First difference. Originally: n4 is elected/,
   )
+  await clickButton(page, /n2 is elected/, getList(page))
+  await clickButton(page, /^Why/, getList(page))
+  expect(page.getByRole('columnheader', { name: /timeout/i })).toBeVisible()
+  expect(page.document.body).not.toHaveTextContent('told to campaign')
+})
+
+test('an action without a counterpart is listed, and the verdict says that the runs are not comparable', async () => {
+  const page = await openPage('#motion=reduced')
+  await act(page, 'Crash n1', 'Restart n1')
+  await page.call((api) => api.act('slow-disk n1 9ms\nslow-disk n2 9ms\nslow-disk n4 9ms'))
+  await chooseFromMenu(page, 'More actions', 'New cluster…')
+  await page.user.selectOptions(page.getByRole('combobox', { name: 'Members' }), '3')
+  await clickButton(page, 'Replay my actions')
+  expect(getList(page)).toHaveTextContent('The runs are not comparable: an action could not be repeated.')
+  expect(getList(page)).toHaveTextContent('Skipped: No member has that role here.')
+})
+
+test('Reset turns a what-if’s rule on again, and Recent clusters lists the what-if by its question', async () => {
+  const page = await openPage('#motion=reduced&members=3&set.workload=0&t=6s')
+  await act(page, 'Crash n2', 'Add member')
+  await advanceTime(page, 5)
+  await clickButton(page, /^member add n4 →/, getList(page))
+  await clickButton(page, 'What if it were allowed?')
+  expect(page.api.state().rulesOff).toEqual(['strict-reconfig-check'])
+  await clickButton(page, 'Reset')
+  expect(page.api.state().rulesOff).toEqual([])
+  await chooseFromMenu(page, 'More', 'Recent clusters…')
+  await clickButton(page, /^What if the rule “.+” were off\?/, page.getByRole('dialog'))
+  expect(getList(page)).toHaveTextContent('Back to the original')
+})
+
+test('a what-if says that it is coming, and a second click does not ask for another', async () => {
+  const page = await openPage('#motion=reduced')
+  await act(page, 'Crash n3')
+  await clickButton(page, /n4 is elected/, getList(page))
+  const link = page.getByRole('button', { name: 'What if another had timed out first?' })
+  const release = page.holdWorker()
+  await page.user.dblClick(link)
+  expect(page.document.body).toHaveTextContent('Replaying your actions…')
+  await release()
+  expect(page.document.body).not.toHaveTextContent('Replaying your actions…')
+  await clickButton(page, 'Undo')
+  expect(getList(page)).not.toHaveTextContent('Back to the original')
 })

@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest'
 
+import { idToHex } from '../../src/base/id64.ts'
 import { Rng } from '../../src/base/rng.ts'
-import type { Input } from '../../src/model/input/input.ts'
+import type { ClientRequest } from '../../src/model/input/client-request.ts'
+import type { Input, SimInputOfKind } from '../../src/model/input/input.ts'
 import { posAtEndOfInstant } from '../../src/model/position.ts'
 import { defaultAppClusterConfig, SAFETY_RULES } from '../../src/model/recording/config.ts'
 import { DEFAULT_RECORDING, PLAYGROUND_START_POS } from '../../src/model/recording/default-recordings.ts'
@@ -12,6 +14,7 @@ import { RecordingPlayer } from '../../src/sim/cluster/player.ts'
 import { createSession } from '../../src/web/session/create-session.ts'
 import { handleFindCause, handleWhatIf } from '../../src/worker/what-if/what-if-query.ts'
 import { createInProcessWorker } from '../support/in-process-worker.ts'
+import { randomPlay } from '../support/random-play.ts'
 import { fuzzSeeds } from '../support/seeds.ts'
 import { randomRecording } from '../support/fuzz/random-run.ts'
 
@@ -23,8 +26,13 @@ function play(...actions: readonly Input[]): Recording {
   return { ...DEFAULT_RECORDING, inputs: [...DEFAULT_RECORDING.inputs, ...inputs] }
 }
 
-function ask(original: Recording, change: WhatIfChange): WhatIfReport {
-  const response = handleWhatIf({ kind: 'what-if', original, change, seenTo: 0 }, null)
+function append(recording: Recording, at: number, input: Input): Recording {
+  return { ...recording, inputs: [...recording.inputs, { pos: { at, seq: 0 }, input }] }
+}
+
+function ask(original: Recording, change: WhatIfChange, recording?: Recording): WhatIfReport {
+  const stored = recording && { stored: { recording, actedAt: undefined } }
+  const response = handleWhatIf({ kind: 'what-if', original, change, seenTo: 0, ...stored }, null)
   if (!response.ok) throw new Error(JSON.stringify(response.error))
   return response.value
 }
@@ -37,6 +45,11 @@ function resize({ seed, config }: Recording, members: number): Extract<WhatIfCha
   }
 }
 
+function rename({ seed, config }: Recording): Extract<WhatIfChange, { kind: 'setup' }> {
+  const initialCluster = config.initialCluster.map((member, i) => ({ ...member, name: `etcd-${i}` }))
+  return { kind: 'setup', seed, config: { ...config, initialCluster } }
+}
+
 function simAt(recording: Recording, at: number) {
   const player = RecordingPlayer.start(recording)
   player.runTo(posAtEndOfInstant(at))
@@ -46,6 +59,12 @@ function simAt(recording: Recording, at: number) {
 const listActions = ({ recording, from }: WhatIfReport) =>
   recording.inputs.flatMap(({ pos, input }) => (pos.at >= from ? input : []))
 const crash = (member: string): Input => ({ kind: 'crash', member })
+const send = (request: ClientRequest, to = 'n3'): SimInputOfKind<'client'> => ({
+  kind: 'client',
+  client: 'you',
+  request,
+  to: [to],
+})
 const put = (to: string): Input => ({
   kind: 'client',
   client: 'you',
@@ -56,7 +75,7 @@ const put = (to: string): Input => ({
 test.each(fuzzSeeds(6))('changing nothing gives the same activities, on random run %i', (seed) => {
   const original = randomRecording(seed, 3 * SECOND)
   const report = ask(original, { kind: 'setup', seed: original.seed, config: original.config })
-  expect(report).toMatchObject({ differences: [], skipped: [], harm: null })
+  expect(report).toMatchObject({ differences: [], skipped: [], harm: null, mismatch: null })
   expect(report.recording.inputs).toEqual(original.inputs)
   expect(simAt(report.recording, report.until).hash()).toBe(simAt(original, report.until).hash())
 })
@@ -86,13 +105,178 @@ test.each(fuzzSeeds(6))('Undo after any change gives the original hash, on rando
   session.dispose()
 })
 
-test('an action on the leader goes to whoever leads, its repair follows it, and any other goes by name', () => {
+test('an action on the leader goes to whoever leads, its repair follows it, and one on a follower goes to a follower', () => {
   const original = play(put('n3'), crash('n3'), { kind: 'restart', member: 'n3' }, crash('n5'))
   const report = ask(original, { ...resize(original, 3), seed: 5 })
   const leader = simAt(report.recording, 5 * SECOND).leader()!.name
   expect(leader).not.toBe('n3')
-  expect(listActions(report)).toEqual([put(leader), crash(leader), { kind: 'restart', member: leader }])
-  expect(report.skipped).toMatchObject([{ input: crash('n5'), error: { why: 'no-member' } }])
+  const last = simAt(report.recording, report.recording.inputs.at(-1)!.pos.at - 1)
+  const follower = last.members.find((one) => one !== last.leader() && one.name !== leader)!.name
+  expect(listActions(report)).toEqual([
+    put(leader),
+    crash(leader),
+    { kind: 'restart', member: leader },
+    crash(follower),
+  ])
+  expect(report.skipped).toEqual([])
+})
+
+const SEEDS = [1, 2, 3, 4]
+const LEADER_CRASH = play(crash('n3'))
+const WON_AT = simAt(LEADER_CRASH, 9 * SECOND).trace.findLast((event) => event.kind === 'election')!.at
+const WRITE_AFTER_ELECTION = append(LEADER_CRASH, WON_AT + 5000, put('n4'))
+
+/** Returns the cluster just before a what-if's last action, and how its last request ends. */
+function inspectLast({ recording }: WhatIfReport) {
+  const { pos } = recording.inputs.at(-1)!
+  const player = RecordingPlayer.start({ ...recording, inputs: recording.inputs.slice(0, -1) })
+  player.runTo(pos)
+  const end = simAt(recording, pos.at + 6 * SECOND)
+  const { state, value } = end.findRequest(end.requestCount)?.opened ?? {}
+  return { before: player.sim, state, value }
+}
+
+test.each(SEEDS)('a write that followed an election waits for it, on seed %i', (seed) => {
+  const report = ask(WRITE_AFTER_ELECTION, { ...resize(WRITE_AFTER_ELECTION, 3), seed })
+  const { before, state } = inspectLast(report)
+  expect(listActions(report).at(-1)).toEqual(put(before.leader()!.name))
+  expect([state, report.harm, report.mismatch]).toEqual(['ok', null, null])
+})
+
+test.each(SEEDS)('an action in the middle of an election stays in it, on seed %i', (seed) => {
+  const original = append(LEADER_CRASH, WON_AT - 5000, crash('n1'))
+  expect(inspectLast(ask(original, { ...resize(original, 7), seed })).before.leader()).toBeNull()
+})
+
+test('an election that the change itself shortens ends before such an action', () => {
+  const original = append(LEADER_CRASH, 6.8 * SECOND, put('n1'))
+  const report = ask(original, {
+    kind: 'setup',
+    seed: original.seed,
+    config: { ...original.config, electionMs: 200, heartbeatMs: 20 },
+  })
+  expect([inspectLast(report).state, report.mismatch]).toEqual(['ok', null])
+})
+
+test('a crash that followed a write’s reply waits for it on slower disks', () => {
+  const original = append(play(put('n3')), 6.2 * SECOND, crash('n3'))
+  const report = ask(original, {
+    kind: 'setup',
+    seed: original.seed,
+    config: { ...original.config, fsyncMs: 300 },
+  })
+  expect([inspectLast(report).state, report.harm]).toEqual(['ok', null])
+})
+
+test('an action that followed a restart waits until the member has caught up', () => {
+  const restarted = play(crash('n1'), put('n3'), { kind: 'restart', member: 'n1' })
+  const original = append(restarted, 10.4 * SECOND, send({ verb: 'get', key: 'k', serializable: true }, 'n1'))
+  const report = ask(original, {
+    kind: 'setup',
+    seed: original.seed,
+    config: { ...original.config, latencyMs: 150 },
+  })
+  expect(inspectLast(report).value).toBe('v')
+})
+
+test('a request finds the lease that its counterpart was granted', () => {
+  const granted = play(send({ verb: 'lease-grant', ttl: 60, id: '0' }))
+  const lease = idToHex(simAt(granted, 7 * SECOND).lastLease!)
+  const original = append(granted, 7 * SECOND, send({ verb: 'put', key: 'k', value: 'v', lease }))
+  const report = ask(original, { ...resize(original, 3), seed: 5 })
+  expect(listActions(report).at(-1)).not.toMatchObject({ request: { lease } })
+  expect(inspectLast(report).state).toBe('ok')
+})
+
+test('two followers crash on three members too, which loses the quorum, and on renamed ones, which does not', () => {
+  const original = play(crash('n4'), crash('n5'), put('n3'))
+  for (const [change, harm] of [
+    [resize(original, 3), 'no-quorum'],
+    [rename(original), null],
+  ] as const) {
+    const report = ask(original, change)
+    const down = simAt(report.recording, report.until).members.filter(({ status }) => status === 'down')
+    expect(down).toHaveLength(2)
+    expect(down.map(({ name }) => name)).not.toContain(simAt(report.recording, 5 * SECOND).leader()!.name)
+    expect(report).toMatchObject({ harm, mismatch: null, skipped: [] })
+  }
+})
+
+test('a third follower has no counterpart on three members, so the runs are not comparable', () => {
+  const original = play(
+    ...['n1', 'n2', 'n4'].map((member): Input => ({ kind: 'slow-disk', member, micros: 9000 })),
+  )
+  expect(ask(original, resize(original, 3))).toMatchObject({
+    ...{ harm: null, mismatch: 'skipped' },
+    skipped: [{ input: { member: 'n4' }, error: null }],
+  })
+})
+
+test('a change that makes a request fail on every seed is blamed for it', () => {
+  const original = play(put('n3'))
+  const config = { ...original.config, quotaBytes: 1000 }
+  expect(ask(original, { kind: 'setup', seed: original.seed, config }).harm).toBe('failed-requests')
+})
+
+test.each(fuzzSeeds(6))(
+  'fewer members or other names do no harm while at most one is down, on random run %i',
+  (seed) => {
+    const original = randomPlay(seed)
+    for (const change of [resize(original, 3), rename(original)])
+      expect(ask(original, change)).toMatchObject({ harm: null, skipped: [] })
+  },
+)
+
+test('a request that is lost by chance makes the runs not comparable', () => {
+  const original = randomPlay(24)
+  expect(ask(original, resize(original, 3))).toMatchObject({ harm: null, mismatch: 'chance' })
+})
+
+test('a stored what-if is judged as it is, although a new one would have other actions', () => {
+  const crashes = play(crash('n4'), crash('n5'), put('n3'))
+  const change = resize(crashes, 3)
+  const stored = { ...play(), config: change.config }
+  const withoutCrashes = append(stored, 10 * SECOND, put('n3'))
+  expect(ask(crashes, change, withoutCrashes)).toMatchObject({
+    ...{ recording: withoutCrashes, harm: null, mismatch: 'skipped' },
+    skipped: ['n4', 'n5'].map((member) => ({ input: crash(member), error: { why: 'no-member', member } })),
+  })
+
+  const leader = simAt(stored, 5 * SECOND).leader()!.name
+  const inElection = append(
+    append(stored, 6 * SECOND, crash(leader)),
+    WON_AT + 5000,
+    put(leader === 'n1' ? 'n2' : 'n1'),
+  )
+  expect(ask(WRITE_AFTER_ELECTION, change, inElection)).toMatchObject({
+    ...{ recording: inElection, harm: null, mismatch: 'election', skipped: [] },
+  })
+
+  const campaign = append(append(LEADER_CRASH, 6.9 * SECOND, { kind: 'long-timers' }), 7.1 * SECOND, {
+    kind: 'campaign',
+    member: 'n1',
+  })
+  const report = ask(LEADER_CRASH, { kind: 'first', member: null, at: WON_AT }, campaign)
+  expect(report).toMatchObject({ recording: campaign, first: 'n1', mismatch: null })
+})
+
+test('a stored what-if of this release gets the report that it had', () => {
+  const change = resize(WRITE_AFTER_ELECTION, 3)
+  const report = ask(WRITE_AFTER_ELECTION, change)
+  expect(ask(WRITE_AFTER_ELECTION, change, report.recording)).toEqual(report)
+})
+
+test('the minority of a partition stays one on fewer members', () => {
+  const original = play({
+    kind: 'partition',
+    groups: [
+      ['n1', 'n3'],
+      ['n2', 'n4', 'n5'],
+    ],
+  })
+  const report = ask(original, resize(original, 3))
+  const leader = simAt(report.recording, 5 * SECOND).leader()!.name
+  expect(listActions(report)).toMatchObject([{ groups: [[leader], { length: 2 }] }])
 })
 
 test('a partition cuts off the new leader, and further members join the larger side', () => {
@@ -145,13 +329,24 @@ test('with four members, two crashes lose the quorum, and the write that succeed
   ])
 })
 
-test.each(['n1', 'n2', 'n5'])('%s wins if it times out first', (member) => {
-  const original = play(crash('n3'))
-  const won = simAt(original, 9 * SECOND).trace.findLast((event) => event.kind === 'election')!
-  const report = ask(original, { kind: 'first', member, at: won.at })
-  expect(simAt(report.recording, report.until).leader()?.name).toBe(member)
-  expect(report.harm).toBeNull()
-})
+test.each(['n1', 'n2', 'n5'])(
+  '%s has the shortest timeout and wins if it times out first, and so does the next',
+  (rival) => {
+    let [original, at] = [LEADER_CRASH, WON_AT]
+    for (const member of [rival, 'n4']) {
+      const report = ask(original, { kind: 'first', member, at })
+      const sim = simAt(report.recording, report.until)
+      expect([sim.leader()?.name, report.harm, report.mismatch]).toEqual([member, null, null])
+      const { timers } = sim.trace.filter((event) => event.kind === 'timer-fired').at(-1)!
+      const [first, second] = timers.toSorted((a, b) => a.timeout - b.timeout)
+      expect(first).toMatchObject({ member, left: 0 })
+      expect(first!.timeout).toBeLessThan(second!.timeout)
+      expect(first!.timeout).toBeGreaterThanOrEqual(SECOND)
+      original = report.recording
+      at = sim.trace.findLast((event) => event.kind === 'election')!.at
+    }
+  },
+)
 
 test('a disabled rule first matters when a cut-off leader would step down, and not without the cut', () => {
   const findCause = (recording: Recording) =>

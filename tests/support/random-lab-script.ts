@@ -49,6 +49,7 @@ export const LAB_LINE_GENERATORS: Readonly<Record<string, (rng: Rng) => string>>
   resume: (rng) => `resume ${member(rng)}`,
   campaign: (rng) => `campaign ${member(rng)}`,
   'long-timers': () => 'long-timers',
+  timer: (rng) => `timer ${member(rng)} 1100ms`,
   transfer: (rng) => `transfer ${member(rng)}`,
   reconfigure: (rng) => rng.pick(['reconfigure n1 n2 n4\nstart n4', 'reconfigure leave']),
   partition: (rng) => rng.pick(['partition n1 | n2 n3', 'partition n1 n2 | n3']),

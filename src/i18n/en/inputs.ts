@@ -58,6 +58,9 @@ export const raftInputTexts = {
   'long-timers': {
     done: () => p`the timers are long this time`,
   },
+  timer: {
+    done: (i) => p`${memberTextPart(i.member)}’s election timeout is set`,
+  },
   'take-over': {
     done: () => p`you took over`,
   },

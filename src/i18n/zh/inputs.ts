@@ -55,6 +55,9 @@ export const raftInputTexts = {
   'long-timers': {
     done: () => p`这一次计时器都偏长`,
   },
+  timer: {
+    done: (i) => p`设定了 ${memberTextPart(i.member)} 这一次的选举超时`,
+  },
   'take-over': {
     done: () => p`你接管了集群`,
   },

@@ -70,7 +70,7 @@ const SERIES = {
 type Series = (typeof SERIES)[keyof typeof SERIES]
 
 /** The inputs that only set the scene for an action. */
-const UNLISTED_INPUTS: readonly Input['kind'][] = ['long-timers', 'take-over']
+const UNLISTED_INPUTS: readonly Input['kind'][] = ['long-timers', 'timer', 'take-over']
 
 type GrowingRow = ActivityRow & { milestones: Milestone[]; requests: ListedRequest[]; changedBy: TraceEvent }
 

@@ -150,6 +150,12 @@ const SIM_INPUT_SPECS = {
     lines: ['long-timers'],
     fuzzWeight: 0,
   },
+  /** Sets a member's current election timeout, in whole ticks and at least one. Its later timeouts are random again. */
+  timer: {
+    fields: { member: memberFieldSpec(), micros: durationFieldSpec('1100ms') },
+    lines: ['timer {member} {micros}'],
+    fuzzWeight: 0,
+  },
   /** Transfers leadership to the given member. */
   transfer: {
     fields: { member: memberFieldSpec() },

@@ -1,110 +1,241 @@
-/** Plays the actions of a recording on another cluster, and records them there. */
+/** Plays the actions of a recording on another cluster, each after what it followed in the original, and records them there. */
 import { deepEqual } from '../../base/deep-equal.ts'
 import type { Input } from '../../model/input/input.ts'
-import { comparePos, type Pos } from '../../model/position.ts'
+import { comparePos, MAX_RUN_MICROS, type Pos } from '../../model/position.ts'
+import type { ClusterConfig } from '../../model/recording/config.ts'
 import { createPlaygroundRecording } from '../../model/recording/default-recordings.ts'
 import type { RecordedInput, Recording } from '../../model/recording/recording.ts'
-import type { SkippedInput } from '../../model/what-if.ts'
+import type { UserError } from '../../model/errors/user-error.ts'
+import { HEALTH_INTERVAL_MICROS } from '../../etcd/server/membership/reconfig-check.ts'
 import { Simulation } from '../../sim/cluster/simulation.ts'
 import { createLoadBudget } from '../run/load-budget.ts'
-import { Cast } from './cast.ts'
+import { Cast, findRole } from './cast.ts'
+import { applyOrSkip, identifyPast, type ObservedAction, readGrant, stepTo } from './observe-actions.ts'
+import { KNOWLEDGE, readSituation, type Situation } from './situation.ts'
 
-/** The longest that a new member's start waits for its addition, in simulated microseconds. */
-const MAX_START_DELAY = 5_000_000
+/** The election timeouts that an action waits at most, beyond etcd's health interval, and by which it may come earlier. */
+const [WAIT_TIMEOUTS, ADVANCE_TIMEOUTS] = [6, 4]
 
-/** Splits a recording's inputs into the playground's sample writes, if it begins with them, and the actions. */
-export function splitActions({ seed, config, inputs }: Recording) {
+export interface OriginalRun {
+  readonly recording: Recording
+  /** One for each input. */
+  readonly actions: readonly ObservedAction[]
+}
+
+export interface ReplaySetup extends Pick<Recording, 'seed' | 'config'> {
+  /** Further inputs for the new recording, which are taken as they are. */
+  readonly added?: readonly RecordedInput[] | undefined
+}
+
+export interface Replay {
+  readonly recording: Recording
+  /** For each action that was repeated, its index among the new recording's inputs. */
+  readonly pairs: ReadonlyMap<ObservedAction, number>
+  /** The actions that were not, as in `SkippedInput`. */
+  readonly skipped: ReadonlyMap<ObservedAction, UserError | null>
+}
+
+/** Returns the number of the playground's sample writes with which a recording begins. Its other inputs are the actions. */
+export function countSamples({ seed, config, inputs }: Recording): number {
   const { inputs: samples } = createPlaygroundRecording(seed, config)
-  const count = deepEqual(inputs.slice(0, samples.length), samples) ? samples.length : 0
-  return { hasSamples: count > 0, actions: inputs.slice(count) }
+  return deepEqual(inputs.slice(0, samples.length), samples) ? samples.length : 0
 }
 
-/**
- * Returns a recording with the seed and configuration of `setup` and the actions of `original`, each at its own time.
- * Throws `WorkBudgetExceededError`.
- * @param added Further inputs for the new recording, which are taken as they are.
- */
-export function replayActions(
-  original: Recording,
-  { seed, config }: Pick<Recording, 'seed' | 'config'>,
-  added: readonly RecordedInput[] = [],
-): { readonly recording: Recording; readonly skipped: readonly SkippedInput[] } {
-  const { hasSamples, actions } = splitActions(original)
-  const samples = hasSamples
-    ? createPlaygroundRecording(seed, { ...original.config, initialCluster: config.initialCluster }).inputs
-    : []
-  const runs = {
-    original: Simulation.create(original.seed, original.config),
-    changed: Simulation.create(seed, config),
+/** Returns whether only chance can make an election or a request end sooner with `setup`, and not the change itself. */
+export function hasSamePace(config: ClusterConfig, setup: ReplaySetup): boolean {
+  const keys = ['heartbeatMs', 'electionMs', 'latencyMs', 'fsyncMs', 'rulesOff'] as const
+  return setup.added === undefined && keys.every((key) => deepEqual(config[key], setup.config[key]))
+}
+
+/** Returns a recording with the seed and configuration of `setup` and the actions of `original`. Throws `WorkBudgetExceededError`. */
+export function replayActions({ recording, actions }: OriginalRun, setup: ReplaySetup): Replay {
+  const { seed, config, added = [] } = setup
+  const count = countSamples(recording)
+  const samples = createPlaygroundRecording(seed, {
+    ...recording.config,
+    initialCluster: config.initialCluster,
+  })
+  const own = [...samples.inputs.slice(0, count), ...added].sort((a, b) => comparePos(a.pos, b.pos))
+  const replayer = new Replayer(Simulation.create(seed, config), hasSamePace(recording.config, setup))
+  for (const action of actions.slice(count)) {
+    const later = own.findIndex(({ pos }) => comparePos(pos, action.pos) > 0)
+    for (const one of own.splice(0, later < 0 ? own.length : later)) replayer.record(one)
+    replayer.replay(action)
   }
-  const [playOriginal, playChanged] = [createStepper(runs.original), createStepper(runs.changed)]
-  const cast = new Cast()
-  const inputs: RecordedInput[] = []
-  const skipped: SkippedInput[] = []
-  const record = (input: Input, pos: Pos): void => {
-    const { at, seq } = runs.changed.pos
-    inputs.push({ pos: pos.at === at && pos.seq >= seq && pos.seq < seq + 2 ? pos : { at, seq }, input })
-    applyOrSkip(runs.changed, input)
+  for (const one of own) replayer.record(one)
+  const { inputs, pairs, skipped } = replayer
+  return { recording: { version: recording.version, seed, config, inputs }, pairs, skipped }
+}
+
+class Replayer {
+  readonly inputs: RecordedInput[] = []
+  readonly pairs = new Map<ObservedAction, number>()
+  readonly skipped = new Map<ObservedAction, UserError | null>()
+  private sim: Simulation
+  private readonly hasSamePace: boolean
+  private readonly budget = createLoadBudget()
+  private readonly cast = new Cast()
+  /** From the original's request numbers to the changed run's. */
+  private readonly requests = new Map<number, number>()
+  /** The requests that succeed in the original, until they have ended here. */
+  private open: readonly ObservedAction[] = []
+  /** How much later than in the original the latest action came. The next one keeps its distance from it. */
+  private delay = 0
+  /** The latest action that was repeated. */
+  private last: ObservedAction | undefined
+
+  constructor(sim: Simulation, samePace: boolean) {
+    this.sim = sim
+    this.hasSamePace = samePace
   }
-  const own = [...samples, ...added].sort((a, b) => comparePos(a.pos, b.pos))
-  const recordOwnUpTo = (end: Pos | null): void => {
-    for (
-      let [next] = own;
-      next !== undefined && (end === null || comparePos(next.pos, end) <= 0);
-      [next] = own
-    ) {
-      playChanged(next.pos)
-      record(next.input, next.pos)
-      own.shift()
+
+  record({ pos, input }: RecordedInput): void {
+    stepTo(this.sim, pos, this.budget)
+    const { at, seq } = this.sim.pos
+    this.inputs.push({ pos: pos.at === at && pos.seq >= seq && pos.seq < seq + 2 ? pos : { at, seq }, input })
+    applyOrSkip(this.sim, input)
+  }
+
+  replay(action: ObservedAction): void {
+    const due = { ...action.pos, at: Math.min(MAX_RUN_MICROS, action.pos.at + this.delay) }
+    const before = this.hasSamePace && this.interrupts(action) ? this.sim.clone() : null
+    stepTo(this.sim, due, this.budget)
+    // Until the runs diverge, even a single message is the same.
+    if (action.past === identifyPast(this.sim)) {
+      this.cast.keep(action.input)
+      return this.repeat(action, { pos: due, input: action.input })
     }
+    if (!action.isValid) return
+    if ('message' in action.input) return void this.skipped.set(action, null)
+    const pos = (before && this.advance(action, before, due)) ?? this.wait(action) ?? due
+    stepTo(this.sim, pos, this.budget)
+    this.delay = pos.at - action.pos.at
+    this.noteReplies()
+    const input = this.translate(action)
+    const error = input && this.sim.validate(input)
+    if (input !== null && error === null) this.repeat(action, { pos, input })
+    else this.skipped.set(action, error)
   }
 
-  const replay = ({ pos, input }: RecordedInput, nextAt = pos.at + MAX_START_DELAY): void => {
-    recordOwnUpTo(pos)
-    playChanged(pos)
-    // Until the runs part, even a single message is the same.
-    if (runs.original.hash() === runs.changed.hash() && runs.original.steps === runs.changed.steps)
-      return record(input, pos)
-    if (runs.original.validate(input) !== null) return
-    if ('message' in input) return void skipped.push({ pos, input, error: null })
-    const translated = cast.translate(input, runs)
-    // A new member is started once it has been added, which may take longer now. No other action waits for that.
-    const limit = translated?.kind === 'start' ? Math.min(nextAt, pos.at + MAX_START_DELAY) : 0
-    while (isAdding(runs.changed) && (runs.changed.nextAt() ?? Infinity) < limit) runs.changed.step()
-    const error = translated === null ? ({ why: 'no-leader' } as const) : runs.changed.validate(translated)
-    if (translated !== null && error === null) record(translated, pos)
-    else skipped.push({ pos, input, error })
+  private repeat(action: ObservedAction, input: RecordedInput): void {
+    if (action.input.kind === 'client') this.requests.set(action.request, this.sim.requestCount + 1)
+    if (action.success !== undefined) this.open = [...this.open, action]
+    this.pairs.set(action, this.inputs.length)
+    this.last = action
+    this.record(input)
   }
-  const firstAction = original.inputs.length - actions.length
-  for (const [i, one] of original.inputs.entries()) {
-    playOriginal(one.pos)
-    if (i >= firstAction) replay(one, original.inputs[i + 1]?.pos.at)
-    applyOrSkip(runs.original, one.input)
-  }
-  recordOwnUpTo(null)
-  return { recording: { version: original.version, seed, config, inputs }, skipped }
-}
 
-/** Returns a function that runs a simulation's steps up to a position, within a work budget. */
-function createStepper(sim: Simulation): (pos: Pos) => void {
-  const budget = createLoadBudget()
-  return (pos) => {
-    for (let at = sim.nextAt(); at !== null; at = sim.nextAt()) {
-      if (comparePos({ at, seq: at === sim.pos.at ? sim.pos.seq + 1 : 1 }, pos) > 0) break
-      sim.step()
-      budget.spend(sim)
+  private translate({ input, situation }: ObservedAction): Input | null {
+    if (input.kind === 'interrupt') return { ...input, request: this.requests.get(input.request) ?? 0 }
+    return this.cast.translate(input, { original: situation, changed: readSituation(this.sim) })
+  }
+
+  private noteReplies(): void {
+    for (const { request, success } of this.open) {
+      const grant = readGrant(this.sim, this.requests.get(request) ?? 0)
+      if (grant !== undefined && success?.grant !== undefined) this.cast.grants.set(success.grant, grant)
     }
-    if (pos.at > sim.pos.at) sim.advanceTo(pos.at)
+    this.open = this.open.filter((one) => this.isWaiting(one, this.sim))
+  }
+
+  /**
+   * Returns the first position at which all has happened that the action followed: a leader's election, a member's catching up,
+   * and the replies to earlier requests. Failing that, it is the first with a leader. Null if waiting is needless or in vain.
+   */
+  private wait(action: ObservedAction): Pos | null {
+    const { situation: original, input } = action
+    const answered = this.open.filter(({ success }) => success !== undefined && success.at <= action.pos.at)
+    const needsHealth =
+      original.isHealthy && input.kind === 'client' && input.request.verb.startsWith('member-')
+    const isReady = (sim: Simulation, changed: Situation): boolean =>
+      (original.hasQuorum && !changed.hasQuorum) ||
+      (changed.stage >= original.stage &&
+        this.compareKnowledge(action, changed) >= 0 &&
+        (changed.isHealthy || !needsHealth) &&
+        !answered.some((one) => this.isWaiting(one, sim)))
+    const now = readSituation(this.sim)
+    if (isReady(this.sim, now)) return null
+    const probe = this.sim.clone()
+    const needsLeader = original.leader !== null && now.leader === null
+    const limit = probe.pos.at + HEALTH_INTERVAL_MICROS + WAIT_TIMEOUTS * 1000 * probe.config.electionMs
+    let found: Pos | null = null
+    stepTo(probe, { at: Math.min(MAX_RUN_MICROS, limit), seq: 0 }, this.budget, () => {
+      const changed = readSituation(probe)
+      const isDone = isReady(probe, changed)
+      if (isDone || (found === null && needsLeader && changed.leader !== null)) found = probe.pos
+      return isDone
+    })
+    // Waiting for a request to time out would only prolong the faults.
+    const failed = answered.filter(
+      (one) => this.isWaiting(one, this.sim) && this.getState(one, probe) !== 'ok',
+    )
+    if (failed.length === 0) return found
+    this.open = this.open.filter((one) => !failed.includes(one))
+    return this.wait(action)
+  }
+
+  /**
+   * If an election or a request that the action interrupted is already over, goes back to `before`, and returns the last position
+   * at which it was not. Otherwise returns null.
+   */
+  private advance(action: ObservedAction, before: Simulation, due: Pos): Pos | null {
+    const { situation: original } = action
+    const raced = this.findRacedRequest(action)
+    const isLate = (sim: Simulation): boolean => {
+      const changed = readSituation(sim)
+      return (
+        changed.hasQuorum === original.hasQuorum &&
+        ((original.leader === null && changed.leader !== null) ||
+          this.compareKnowledge(action, changed) > 0 ||
+          (raced !== undefined && !this.isWaiting(raced, sim)))
+      )
+    }
+    if (!isLate(this.sim)) return null
+    const probe = before.clone()
+    let found = isLate(probe) ? null : probe.pos
+    stepTo(probe, due, this.budget, () => {
+      if (!isLate(probe)) found = probe.pos
+      return false
+    })
+    if (found === null || due.at - found.at > ADVANCE_TIMEOUTS * 1000 * probe.config.electionMs) return null
+    this.sim = before
+    return found
+  }
+
+  /** Returns whether an action came in the middle of an election or a request. */
+  private interrupts(action: ObservedAction): boolean {
+    const { knowledge = KNOWLEDGE.informed } = findContact(action) ?? {}
+    const isUnled = action.situation.leader === null || knowledge < KNOWLEDGE.informed
+    return isUnled || this.findRacedRequest(action) !== undefined
+  }
+
+  /** Returns the request that was just being served when a fault or a repair came, if it was the previous action. */
+  private findRacedRequest({ input, pos }: ObservedAction): ObservedAction | undefined {
+    const { last } = this
+    if (input.kind === 'client' || last?.input.kind !== 'client') return undefined
+    const isRecent = pos.at - last.pos.at < 1000 * this.sim.config.heartbeatMs
+    return isRecent && (last.success?.at ?? Infinity) > pos.at ? last : undefined
+  }
+
+  /** Returns how much more a request's member knows of the leader than it did in the original, or 0 for another action. */
+  private compareKnowledge(action: ObservedAction, changed: Situation): number {
+    const was = findContact(action)
+    const now = was && this.cast.findContact(was.name, { original: action.situation, changed })
+    return was === undefined || now?.isRunning !== true ? 0 : now.knowledge - was.knowledge
+  }
+
+  private isWaiting(action: ObservedAction, sim: Simulation): boolean {
+    return this.getState(action, sim) === 'waiting'
+  }
+
+  /** A client forgets only requests that have ended, which are then taken to have succeeded. */
+  private getState({ request }: ObservedAction, sim: Simulation) {
+    return sim.findRequest(this.requests.get(request) ?? 0)?.opened.state ?? 'ok'
   }
 }
 
-function applyOrSkip(sim: Simulation, input: Input): void {
-  if (sim.validate(input) === null) sim.apply(input)
-  else sim.skip()
-}
-
-function isAdding({ clients }: Simulation): boolean {
-  return clients.some(({ requests }) =>
-    requests.some(({ what, state }) => what.verb === 'member-add' && state === 'waiting'),
-  )
+/** Returns the first running member among a request's endpoints. */
+function findContact({ input, situation }: ObservedAction) {
+  if (input.kind !== 'client') return undefined
+  return input.to.map((name) => findRole(situation, name)).find((one) => one?.isRunning)
 }

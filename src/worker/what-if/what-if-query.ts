@@ -1,46 +1,80 @@
+import { deepEqual } from '../../base/deep-equal.ts'
 import { err, ok } from '../../base/result.ts'
-import type { Milestone } from '../../model/activities/activity.ts'
 import { compareRuns } from '../../model/activities/compare-runs.ts'
-import { listActivityRows } from '../../model/activities/rows.ts'
-import { getAvailability } from '../../model/frames/consequence.ts'
 import type { Name } from '../../model/name.ts'
 import { MAX_RUN_MICROS, posAtEndOfInstant, type SimMicros } from '../../model/position.ts'
-import { getElectionMicros, type RecordedInput, type Recording } from '../../model/recording/recording.ts'
+import { getElectionMicros, type Recording } from '../../model/recording/recording.ts'
 import type { WhatIfChange, WhatIfReport } from '../../model/what-if.ts'
 import { INVARIANT_CHECKERS } from '../../sim/cluster/checkers/index.ts'
-import { RecordingPlayer } from '../../sim/cluster/player.ts'
 import { WorkBudgetExceededError } from '../../sim/story/budget.ts'
-import { buildWorldFromSim } from '../frames/world.ts'
 import type { QueryHandler } from '../query-handler.ts'
 import { advanceWithinBudget } from '../run/load-budget.ts'
 import { SeekableRun } from '../run/seekable-run.ts'
-import { replayActions, splitActions } from './replay-actions.ts'
+import { planFirstTimeout } from './first-timeout.ts'
+import { observeActions } from './observe-actions.ts'
+import { pairActions } from './pair-actions.ts'
+import { countSamples, type Replay, replayActions, type ReplaySetup } from './replay-actions.ts'
+import { createTimeMap, judgeReplay, type Trial } from './verdict.ts'
 
 /** The election timeouts after the last action in which its consequences show, and by which two like activities may differ. */
 const [SETTLING_TIMEOUTS, TOLERANCE_TIMEOUTS] = [3, 2]
 
-/** Plays the actions of a run with one thing changed, and compares the two. */
-export const handleWhatIf: QueryHandler<'what-if'> = ({ original, change, seenTo }) => {
-  const race = change.kind === 'first' ? planFirstTimeout(original, change) : undefined
-  if (race === null) return err({ why: 'no-leader' })
+/** Plays the actions of a run with one thing changed, and compares the two. A stored run is compared as it is. */
+export const handleWhatIf: QueryHandler<'what-if'> = ({ original: recording, change, seenTo, stored }) => {
+  const race = change.kind === 'first' ? planFirstTimeout(recording, change) : undefined
+  if (race === null && stored === undefined) return err({ why: 'no-leader' })
   return withinBudget(() => {
-    const { recording, skipped } = replayActions(original, applyChange(original, change), race?.inputs)
-    const from = splitActions(original).actions[0]?.pos.at ?? 0
-    const settled =
-      (recording.inputs.at(-1)?.pos.at ?? 0) + SETTLING_TIMEOUTS * getTimeout(original, recording)
-    const until = Math.min(MAX_RUN_MICROS, Math.max(seenTo, settled))
-    const [before, after] = [playUntil(original, until), playUntil(recording, until)]
-    const skippedAt = new Set(skipped.map(({ pos }) => pos.at))
-    const differences = compareRuns(
-      before.milestones,
-      after.milestones,
-      TOLERANCE_TIMEOUTS * getTimeout(original, recording),
-    ).filter(({ row, beginsAt }) => beginsAt >= from && (row !== null || !skippedAt.has(beginsAt)))
-    const harm = (['violation', 'no-quorum', 'failed-requests'] as const).find(
-      (kind) => after.harms[kind] > before.harms[kind],
-    )
-    return { recording, first: race?.member ?? null, from, until, skipped, differences, harm: harm ?? null }
+    const setup = { ...applyChange(recording, change), ...(race && { added: race.inputs }) }
+    const timeout = getTimeout(recording, { ...recording, config: setup.config })
+    const settled = (recording.inputs.at(-1)?.pos.at ?? 0) + SETTLING_TIMEOUTS * timeout
+    const raced = change.kind === 'first' ? change.at + SETTLING_TIMEOUTS * timeout : 0
+    const until = Math.min(MAX_RUN_MICROS, Math.max(seenTo, settled, raced))
+    const original = { recording, actions: observeActions(recording, until) }
+    const fresh = replayActions(original, setup)
+    const cut = (one: Recording): Recording => ({
+      ...one,
+      inputs: one.inputs.filter(({ pos }) => pos.at < (stored?.actedAt ?? Infinity)),
+    })
+    const isStored =
+      stored !== undefined && !deepEqual(cut(stored.recording).inputs, cut(fresh.recording).inputs)
+    const replay = isStored ? pairActions(original, cut(stored.recording)) : fresh
+    const trial = { original, setup, replay, isStored, isRedrawn: change.kind === 'setup', until }
+    const first = change.kind === 'first' ? (findRival(replay) ?? race?.member ?? change.member) : null
+    return { ...compare(trial, TOLERANCE_TIMEOUTS * timeout), first }
   })
+}
+
+function compare(trial: Trial, tolerance: SimMicros): Omit<WhatIfReport, 'first'> {
+  const { original, replay } = trial
+  const { recording } = replay
+  const toChangedTime = createTimeMap(replay)
+  const firstAt = original.actions[countSamples(original.recording)]?.pos.at ?? 0
+  const [from, until] = [toChangedTime(firstAt), toChangedTime(trial.until)]
+  const [before, after] = [playUntil(original.recording, trial.until), playUntil(recording, until)]
+  const skipped = [...replay.skipped].map(([{ pos, input }, error]) => ({
+    ...{ input, error },
+    pos: { ...pos, at: toChangedTime(pos.at) },
+  }))
+  const skippedAt = new Set(skipped.map(({ pos }) => pos.at))
+  const hasOtherMembers = !deepEqual(
+    original.recording.config.initialCluster,
+    recording.config.initialCluster,
+  )
+  const differences = compareRuns(before.milestones, after.milestones, {
+    ...{ tolerance, toChangedTime, hasOtherMembers },
+  }).filter(({ row, beginsAt }) => beginsAt >= from && (row !== null || !skippedAt.has(beginsAt)))
+  const report = { recording, from, until, skipped, differences }
+  if (after.violations > before.violations) return { ...report, harm: 'violation', mismatch: null }
+  const { harm, mismatch } = judgeReplay(trial)
+  return { ...report, harm, mismatch: differences.length + skipped.length > 0 ? mismatch : null }
+}
+
+/** Returns the member that the inputs which a replay has added are about. */
+function findRival({ recording, pairs }: Replay): Name | undefined {
+  const repeated = new Set(pairs.values())
+  return recording.inputs.flatMap(({ input }, i) =>
+    'member' in input && !repeated.has(i) ? input.member : [],
+  )[0]
 }
 
 /** Finds when a run first takes another course than it would with every safety rule on. */
@@ -48,11 +82,9 @@ export const handleFindCause: QueryHandler<'find-cause'> = ({ recording, until }
   withinBudget(() => {
     const safe = { ...recording, config: { ...recording.config, rulesOff: [] } }
     const [before, after] = [playUntil(safe, until), playUntil(recording, until)]
-    const differences = compareRuns(
-      before.milestones,
-      after.milestones,
-      TOLERANCE_TIMEOUTS * getTimeout(safe),
-    )
+    const differences = compareRuns(before.milestones, after.milestones, {
+      tolerance: TOLERANCE_TIMEOUTS * getTimeout(safe),
+    })
     return differences.reduce<SimMicros | null>((first, { at }) => Math.min(first ?? at, at), null)
   })
 
@@ -69,60 +101,13 @@ function getTimeout(...recordings: readonly Recording[]): SimMicros {
   return Math.max(...recordings.map((one) => getElectionMicros(one, posAtEndOfInstant(MAX_RUN_MICROS))))
 }
 
-function applyChange({ seed, config }: Recording, change: WhatIfChange): Pick<Recording, 'seed' | 'config'> {
-  if (change.kind !== 'rule-off') return change.kind === 'setup' ? change : { seed, config }
+function applyChange({ seed, config }: Recording, change: WhatIfChange): ReplaySetup {
+  if (change.kind !== 'rule-off') return change.kind === 'setup' ? change : { seed, config, added: [] }
   return { seed, config: { ...config, rulesOff: [...new Set([...config.rulesOff, change.rule])].sort() } }
-}
-
-/**
- * Returns the inputs with which another member beats the winner of an election: all timers are long, and it campaigns
- * once no member holds on to the old leader. Null if no timer began that election, or it had no such member.
- */
-function planFirstTimeout(
-  original: Recording,
-  { member, at }: Extract<WhatIfChange, { readonly kind: 'first' }>,
-): { readonly member: Name; readonly inputs: readonly RecordedInput[] } | null {
-  const player = RecordingPlayer.start(original)
-  player.runTo(posAtEndOfInstant(at))
-  const { trace, config } = player.sim
-  const won = trace.findLast((event) => event.kind === 'election' && event.result === 'won')
-  const winner = won?.kind === 'election' ? won.member : null
-  const fired = trace.findLast((event) => event.kind === 'timer-fired' && event.member === winner)
-  if (fired?.kind !== 'timer-fired') return null
-  const isVoter = (name: Name): boolean => player.sim.member(name).membershipStatus === 'voter'
-  const [own, ...others] = fired.timers.toSorted(
-    (a, b) => Number(b.member === winner) - Number(a.member === winner) || a.left - b.left,
-  )
-  const rival = others.find((one) => isVoter(one.member) && one.member === (member ?? one.member))?.member
-  if (own === undefined || rival === undefined) return null
-  const leaseEnd = Math.max(1, fired.at - own.timeout + 1000 * config.electionMs)
-  // The members' ticks are not in step, so their timers began up to two ticks apart.
-  const campaignAt = leaseEnd + 1000 * Math.min(2 * config.heartbeatMs, Math.floor(config.electionMs / 3))
-  return {
-    member: rival,
-    inputs: [
-      { pos: { at: leaseEnd - 1, seq: 0 }, input: { kind: 'long-timers' } },
-      { pos: { at: campaignAt, seq: 0 }, input: { kind: 'campaign', member: rival } },
-    ],
-  }
 }
 
 function playUntil(recording: Recording, until: SimMicros) {
   const run = new SeekableRun(recording, INVARIANT_CHECKERS)
   if (!advanceWithinBudget(run, posAtEndOfInstant(until))) throw new WorkBudgetExceededError()
-  const { milestones } = run.listActivities()
-  const { state } = getAvailability(buildWorldFromSim(run.sim, run.analysisAt(run.sim.pos)))
-  const harms: Record<NonNullable<WhatIfReport['harm']>, number> = {
-    violation: run.violations.length,
-    'no-quorum': Number(state === 'no-quorum'),
-    'failed-requests': countFailedRequests(milestones),
-  }
-  return { milestones, harms }
-}
-
-/** Counts the requests that have not succeeded, including those that still wait. */
-function countFailedRequests(milestones: readonly Milestone[]): number {
-  return listActivityRows(milestones)
-    .flatMap(({ requests }) => requests)
-    .filter(({ decided }) => decided?.view.state !== 'ok').length
+  return { milestones: run.listActivities().milestones, violations: run.violations.length }
 }

@@ -22,6 +22,10 @@ const INPUT_EFFECTS: InputEffectChecks = {
       const raft = server?.node.status()
       return raft === undefined || raft.randomizedElectionTimeout >= Math.floor(raft.electionTimeout * 1.5)
     }),
+  timer: ({ member, micros }, sim) => {
+    const { server, tickMicros } = sim.member(member)
+    return server?.node.status().randomizedElectionTimeout === Math.max(1, Math.floor(micros / tickMicros))
+  },
   'torn-write': ({ member }, sim) => sim.member(member).tearNextSync || sim.member(member).status === 'down',
   loss: ({ permille }, sim) => sim.links.lossPermille === permille,
   latency: ({ from, to, micros }, sim) => sim.links.latencyMicros(from, to) === micros,

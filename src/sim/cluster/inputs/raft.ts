@@ -3,7 +3,12 @@ import { LEAVE_JOINT, buildJointChange } from '../../../etcd/server/membership/j
 import { withRaftNode, transferLeadership } from '../../../etcd/server/server.ts'
 import { countsAsVoter, findLeader } from '../membership.ts'
 import { withMemberServer } from '../member-host.ts'
-import { validateMemberExists, validateNewMemberName, type SimInputHandlers } from './input-handler.ts'
+import {
+  validateDuration,
+  validateMemberExists,
+  validateNewMemberName,
+  type SimInputHandlers,
+} from './input-handler.ts'
 
 /** Handlers for inputs that call the Raft node directly, bypassing the client API. */
 export const raftInputHandlers = {
@@ -36,6 +41,21 @@ export const raftInputHandlers = {
         const half = Math.floor(electionTimeout / 2)
         if (drawn < electionTimeout + half) server.node.setRandomizedElectionTimeout(drawn + half)
       }
+    },
+  },
+
+  /** Replaces the timeout that a member has drawn. It cannot be longer than the longest that it could have drawn. */
+  timer: {
+    validate(cluster, { member, micros }) {
+      const missing = validateMemberExists(cluster, member)
+      if (missing !== null) return missing
+      const { server, tickMicros } = cluster.member(member)
+      if (server === null) return { why: 'down', member }
+      return validateDuration(micros, (2 * server.node.status().electionTimeout - 1) * tickMicros)
+    },
+    apply(cluster, { member, micros }) {
+      const { server, tickMicros } = cluster.member(member)
+      server?.node.setRandomizedElectionTimeout(Math.max(1, Math.floor(micros / tickMicros)))
     },
   },
 

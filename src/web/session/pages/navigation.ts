@@ -26,7 +26,7 @@ import { readCapabilities } from '../capabilities.ts'
 import { takeOverStory } from '../story/take-over.ts'
 import { changeView } from '../store/change-view.ts'
 import { createKeptRun, identify } from '../work/kept-run.ts'
-import { createWhatIfRun } from '../work/what-if.ts'
+import { createWhatIfRun, restoreRules } from '../work/what-if.ts'
 import type { RunKeeper } from '../work/run-keeper.ts'
 
 /** The screen from which the user opened a story. */
@@ -264,7 +264,7 @@ export function createPageNavigator(
         findTakeOver(recording) === null ? recording.config : withNormalTimeouts(recording.config)
       const fresh = isRunPrivate({ run })
         ? DEFAULT_RECORDING
-        : createPlaygroundRecording(recording.seed, config)
+        : createPlaygroundRecording(recording.seed, restoreRules(config, kept.whatIf))
       const from = kept.origin !== 'page' ? kept.origin : isDemoRoute(route) ? 'demo' : 'story'
       await startRun(from, fresh, PLAYGROUND_START_POS)
     },

@@ -158,6 +158,7 @@ export class RunKeeper {
     if (reason === 'load' && losesWork)
       this.name(createWorkId(), kept.origin === 'own' || kept.origin === 'link' ? 'new' : kept.origin)
     this.save()
+    if (reason === 'undo') void this.restoreReport()
   }
 
   /** Returns the run on screen as it is now, or null if none has loaded. */
@@ -265,13 +266,18 @@ export class RunKeeper {
     void this.restoreReport()
   }
 
-  /** Compares a what-if with its original again after a reload. */
+  /** Compares a what-if with its original again after a reload, and once *Undo* has brought back inputs that the report lacks. */
   private async restoreReport(): Promise<void> {
     const { store, client } = this.parts
     const { whatIf } = store.getState().kept
-    if (whatIf === undefined || whatIf.report !== undefined) return
+    const { recording, userActions } = store.getState().run
+    if (whatIf === undefined || recording === null) return
+    const { report, change } = whatIf
+    const stored = { recording, actedAt: userActions[0]?.pos.at }
+    if (report && (stored.actedAt !== undefined || deepEqual(report.recording.inputs, recording.inputs)))
+      return
     const { recording: original, seenTo } = whatIf.original.value
-    const response = await client.request({ kind: 'what-if', original, change: whatIf.change, seenTo })
+    const response = await client.request({ kind: 'what-if', original, change, seenTo, stored })
     const { kept } = store.getState()
     if (response.ok && kept.whatIf === whatIf)
       store.setState({ kept: { ...kept, whatIf: { ...whatIf, report: response.value } } })

@@ -8,6 +8,7 @@ import { SavedTime } from '../kit/SavedTime.tsx'
 import { useT } from '../kit/use-t.ts'
 import dialogStyles from '../shared/Dialog.module.css'
 import { Dialog } from '../shared/Dialog.tsx'
+import { formatWhatIfTitle } from '../what-if/what-if-text.ts'
 import styles from './RecentClustersDialog.module.css'
 
 /** Lists the runs that this tab and the browser have kept, and opens one. */
@@ -28,7 +29,12 @@ export function RecentClustersDialog({ onClose }: { readonly onClose: () => void
       </p>
       <ul>
         {runs.map((run) => {
-          const { origin, recording, userActions, seenTo } = run.value
+          const { origin, recording, userActions, seenTo, whatIf } = run.value
+          const size = t('showMe.recentRun', {
+            members: recording.config.initialCluster.length,
+            actions: userActions.length,
+            seconds: formatSeconds(seenTo, 1),
+          })
           const open = (): void => {
             onClose()
             session.returnToRun(run)
@@ -36,12 +42,9 @@ export function RecentClustersDialog({ onClose }: { readonly onClose: () => void
           return (
             <li key={run.id}>
               <button type="button" className={controls.button} onClick={open}>
-                {t('showMe.recentRun', {
-                  members: recording.config.initialCluster.length,
-                  actions: userActions.length,
-                  seconds: formatSeconds(seenTo, 1),
-                })}{' '}
+                {whatIf === undefined ? size : formatWhatIfTitle(whatIf, t.lang)}{' '}
                 <small>
+                  {whatIf !== undefined && userActions.length > 0 && `${size} · `}
                   {(origin === 'demo' || origin === 'story' || origin === 'link') &&
                     `${t(`showMe.kept-${origin}`)} · `}
                   <SavedTime at={run.savedAt} />

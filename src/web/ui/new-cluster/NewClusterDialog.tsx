@@ -1,4 +1,4 @@
-import { useId, useState, type KeyboardEvent, type ReactNode } from 'react'
+import { type MouseEvent, useId, useState, type KeyboardEvent, type ReactNode } from 'react'
 
 import { START_POS } from '../../../model/position.ts'
 import { MAX_PLAYGROUND_MEMBERS } from '../../../model/recording/default-members.ts'
@@ -9,7 +9,7 @@ import controls from '../kit/controls.module.css'
 import { Form } from '../kit/Form.tsx'
 import { useT } from '../kit/use-t.ts'
 import { Dialog } from '../shared/Dialog.tsx'
-import { useCanAskWhatIf } from '../what-if/use-what-if.ts'
+import { useAskWhatIf } from '../what-if/use-what-if.ts'
 import {
   applyFormChanges,
   CLUSTER_FORM_SETTINGS,
@@ -43,16 +43,17 @@ export function NewClusterDialog({ onClose }: { readonly onClose: () => void }) 
   const hasActions = useApp(
     ({ run, kept }) => run.undoable || kept.whatIf !== undefined || kept.origin === 'link',
   )
+  const askWhatIf = useAskWhatIf()
   // The form does not describe a cluster that starts from files or from a table of logs.
   const canKeep =
-    useCanAskWhatIf() &&
+    askWhatIf !== null &&
     hasActions &&
     original.config.dataDirs === undefined &&
     original.config.logs === undefined
-  const keepActions = (): void => {
+  const keepActions = (click: MouseEvent): void => {
     if (!parsed.ok) return
     onClose()
-    void session.whatIf({ kind: 'setup', ...applyFormChanges(original, parsed.value) })
+    askWhatIf?.({ kind: 'setup', ...applyFormChanges(original, parsed.value) }, click)
   }
   const update = (change: Partial<NewClusterFormValues>): void =>
     setForm((before) => ({ ...before, ...change }))

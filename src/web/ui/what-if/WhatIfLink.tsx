@@ -2,22 +2,21 @@ import type { ActivityRow } from '../../../model/activities/rows.ts'
 import type { ElectionRace } from '../../../model/claims/claim.ts'
 import type { TraceEvent } from '../../../model/events/trace.ts'
 import { findRefusingRule, type WhatIfChange } from '../../../model/what-if.ts'
-import { useSession } from '../../session/session-context.tsx'
 import controls from '../kit/controls.module.css'
 import { useT } from '../kit/use-t.ts'
 import { MemberName } from '../shared/MemberName.tsx'
 import { useWhyCard } from '../shared/why-context.tsx'
-import { useCanAskWhatIf } from './use-what-if.ts'
+import { type AskWhatIf, useAskWhatIf } from './use-what-if.ts'
 import styles from './WhatIf.module.css'
 
-function useAsk(): ((change: WhatIfChange) => void) | null {
-  const session = useSession()
+function useAsk(): AskWhatIf | null {
+  const ask = useAskWhatIf()
   const { close } = useWhyCard()
-  const ask = (change: WhatIfChange): void => {
+  if (ask === null) return null
+  return (change, click) => {
     close()
-    void session.whatIf(change)
+    ask(change, click)
   }
-  return useCanAskWhatIf() ? ask : null
 }
 
 /** Returns the what-if of a row's decision, or null: its refusal without the rule, or its election with another member first. */
@@ -46,7 +45,7 @@ export function WhatIfLink({ change }: { readonly change: WhatIfChange | null })
       title={
         change.kind === 'rule-off' ? t('whatIf.ruleHint', { rule: t(`rules.${change.rule}`) }) : undefined
       }
-      onClick={() => ask(change)}
+      onClick={(click) => ask(change, click)}
     >
       {t(change.kind === 'rule-off' ? 'whatIf.ruleLink' : 'whatIf.firstLink')}
     </button>
@@ -68,7 +67,7 @@ export function RivalLinks({ race, at }: { readonly race: ElectionRace; readonly
           type="button"
           className={controls.link}
           aria-label={t('firstTitle', { name: member })}
-          onClick={() => ask({ kind: 'first', member, at })}
+          onClick={(click) => ask({ kind: 'first', member, at }, click)}
         >
           <MemberName name={member} />
         </button>

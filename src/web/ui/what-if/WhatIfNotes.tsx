@@ -23,7 +23,7 @@ export function WhatIfBanner({ whatIf }: { readonly whatIf: ShownWhatIf }) {
   const { report, validUntil, original } = whatIf
   return (
     <div className={styles.banner} role="status" aria-label={t('label')}>
-      <b>{formatWhatIfTitle(whatIf, report, t.lang)}</b>{' '}
+      <b>{formatWhatIfTitle(whatIf, t.lang)}</b>{' '}
       {validUntil >= report.until && (
         <span data-harm={report.harm ?? undefined}>{formatWhatIfVerdict(whatIf, report, t.lang)} </span>
       )}
@@ -93,7 +93,9 @@ export function listGoneLines({ report, validUntil }: ShownWhatIf, context: RowC
 function SkippedLine({ skipped: { input, error } }: { readonly skipped: SkippedInput }) {
   const t = useT()
   const reason =
-    error === null ? t('whatIf.singleMessage') : t('shell.userError', { text: formatUserError(error), error })
+    error === null
+      ? t('message' in input ? 'whatIf.singleMessage' : 'whatIf.noCounterpart')
+      : t('shell.userError', { text: formatUserError(error), error })
   return (
     <li className={styles.gone}>
       <s>{partsToPlainText(formatCompletedUserAction(input, t.lang))}</s>

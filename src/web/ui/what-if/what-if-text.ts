@@ -4,27 +4,32 @@ import type { WhatIfReport } from '../../../model/what-if.ts'
 import type { KeptWhatIf } from '../../session/store/app-state.ts'
 
 /** Returns the question that a what-if answers. */
-export function formatWhatIfTitle(
-  { original, change }: KeptWhatIf,
-  { first, recording: { config } }: WhatIfReport,
-  lang: Lang,
-): string {
+export function formatWhatIfTitle({ original, change, report }: KeptWhatIf, lang: Lang): string {
   const t = createCatalogTranslator('whatIf', lang)
-  if (first !== null) return t('firstTitle', { name: first })
+  if (change.kind === 'first') {
+    const name = report?.first ?? change.member
+    return name === null ? t('firstLink') : t('firstTitle', { name })
+  }
   if (change.kind === 'rule-off')
     return t('ruleTitle', { rule: createCatalogTranslator('rules', lang)(change.rule) })
-  const before = original.value.recording.config
+  const [before, { config }] = [original.value.recording.config, change]
   const n = config.initialCluster.length
   if (n !== before.initialCluster.length) return t('sizeTitle', { n })
-  return config.release === before.release ? t('settingsTitle') : t('releaseTitle', config)
+  if (config.release !== before.release) return t('releaseTitle', config)
+  const isRenamed = config.initialCluster.some(({ name }, i) => name !== before.initialCluster[i]?.name)
+  return t(isRenamed ? 'namesTitle' : 'settingsTitle')
 }
 
 /** Returns the answer in one sentence. It is empty if only the list can give it. */
 export function formatWhatIfVerdict(
   { change }: KeptWhatIf,
-  { harm, differences, skipped }: WhatIfReport,
+  { harm, mismatch, differences }: WhatIfReport,
   lang: Lang,
 ): string {
-  if (harm === null && differences.length + skipped.length > 0 && change.kind !== 'rule-off') return ''
-  return createCatalogTranslator('whatIf', lang)(harm ?? (change.kind === 'rule-off' ? 'harmless' : 'same'))
+  const t = createCatalogTranslator('whatIf', lang)
+  if (mismatch !== null) return t('incomparable', { reason: t(`mismatch-${mismatch}`) })
+  if (harm !== null) return t(harm)
+  if (change.kind === 'rule-off') return t('harmless')
+  if (differences.length === 0) return t('same')
+  return change.kind === 'first' ? '' : t('noWorse')
 }
