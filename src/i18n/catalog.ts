@@ -1,4 +1,5 @@
 /** The shape of a language's texts. The English catalogs define the keys and parameters for all languages. */
+import type { RequestCauseTexts } from './request-cause-texts.ts'
 import type { ClusterStateClaim } from '../model/claims/claim.ts'
 import type { WhyCardRuleId } from '../model/claims/why-card.ts'
 import type { Lang } from '../base/lang.ts'
@@ -74,6 +75,7 @@ export interface StartupTexts extends CatalogsNamed<keyof StartupCatalogs> {
   readonly inputs: UserActionTextsByKind
   readonly storage: StorageTexts
   readonly summaries: SummaryTexts
+  readonly requestCauses: RequestCauseTexts
   readonly stages: StageTexts
   readonly states: StateTexts
   readonly glossary: Readonly<Record<GlossaryTermId, GlossaryEntry>>

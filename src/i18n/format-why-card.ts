@@ -11,6 +11,8 @@ import { getLanguagePack } from './translator.ts'
 import { isStorageEvent } from '../model/events/storage-topics.ts'
 import { type WhyCardData, WHY_CARD_RULES, type WhyCardRuleId } from '../model/claims/why-card.ts'
 import type { Claim, ClusterStateClaim } from '../model/claims/claim.ts'
+import type { RequestFailure } from '../model/frames/request-cause.ts'
+import { describeObstacle, describeRefusal } from './request-cause-texts.ts'
 import { formatStorageText } from './captions.ts'
 
 /** Formats a why-card: its question as the title, and the answer followed by the supporting facts as the text. */
@@ -36,6 +38,18 @@ export function formatWhyCard(
     title: template.question(asCaptionData(subject) as never),
     text: sentences.flatMap((parts, i) => (i === 0 || parts.length === 0 ? parts : [...gap, ...parts])),
   }
+}
+
+/** Formats why a request has no successful reply: the member's reason for its error, or the wait and then its blocker. */
+export function formatRequestFailure(failure: RequestFailure, lang: Lang): readonly RichTextPart[] {
+  const { requestCauses, locale } = getLanguagePack(lang)
+  if ('refusal' in failure) return describeRefusal(requestCauses, failure.refusal)
+  const { wait, blocker } = failure.cause
+  return (blocker === null ? [wait] : [wait, blocker]).flatMap((part, i) => [
+    ...plainTextParts(i === 0 ? '' : locale.space),
+    ...describeObstacle(requestCauses, part, failure.hasEnded).sentence,
+    ...plainTextParts(locale.period),
+  ])
 }
 
 export function formatClusterStateClaim(fact: ClusterStateClaim, lang: Lang): readonly RichTextPart[] {

@@ -10,7 +10,8 @@ import type { ExplainableEventKind } from '../model/events/event-specs.ts'
 import type { StorageEventKind } from '../model/events/storage-topics.ts'
 import type { WriteDisk } from '../model/frames/disk-faults.ts'
 import type { ClusterCondition } from '../model/frames/cluster-condition.ts'
-import type { RequestObstacle, RequestVerdict } from '../model/frames/world.ts'
+import type { RequestObstacle } from '../model/frames/request-cause.ts'
+import type { ReadVerdict } from '../model/frames/world.ts'
 import type { Consequence } from '../model/frames/consequence.ts'
 import type { StepCaptionFacts } from '../model/steps/captions.ts'
 import type { ViewName } from '../model/view.ts'
@@ -236,9 +237,13 @@ export type StorageTexts = {
 
 /** The captions that describe the present, and not an event. */
 export interface StateTexts {
-  readonly request: StateClaimTemplate<
-    RequestObstacle & { readonly action: 'read' | 'write' | 'request'; readonly isEarlier: boolean }
-  >
+  /** An `unanswered` request may still commit, but gets no reply. A `doomed` one cannot even commit. */
+  readonly request: (facts: {
+    readonly action: 'read' | 'write' | 'request'
+    readonly isEarlier: boolean
+    readonly outlook: 'open' | 'unanswered' | 'doomed'
+    readonly obstacle: RequestObstacle
+  }) => readonly RichTextPart[]
   /** For a `lock` or an `elect` that waits for another session's key to go. */
   readonly awaitsRelease: StateClaimTemplate<{ readonly key: string }>
   readonly condition: StateClaimTemplate<Exclude<ClusterCondition, { readonly state: 'healthy' }>>
@@ -278,9 +283,9 @@ export interface SummaryTexts {
   readonly addRefused: StateClaimTemplate<TraceEventOf<'member-change-rejected'>>
   /** The result of a read that the member `to` served, with what only an observer knows. It is blocked only for lack of a leader. */
   readonly readDone: StateClaimTemplate<
-    TraceEventOf<'client-done'> & { readonly to: string; readonly verdict: RequestVerdict }
+    TraceEventOf<'client-done'> & { readonly to: string; readonly verdict: ReadVerdict }
   >
-  readonly blocked: StateClaimTemplate<{ readonly obstacle: RequestObstacle }>
+  readonly blocked: (facts: { readonly obstacle: RequestObstacle }) => readonly RichTextPart[]
   /** The client gives up on a write that an observer knows to be lost. */
   readonly lostWriteDone: StateClaimTemplate<TraceEventOf<'client-done'>>
   /** A put has succeeded after waiting for a slow disk, or in spite of a torn or a full one. */

@@ -292,7 +292,9 @@ test('requests go to the selected member, and a read that cannot finish offers t
   expectSent({ verb: 'get', key: 'tea', serializable: false })
   expect(page.getByRole('button', { name: offer })).toBeVisible()
   await advanceTime(page, 5.01)
-  expect(page.api.drawn().caption).toContain('got no answer')
+  expect(page.api.drawn().caption).toContain(
+    'timed out. No response reached you in time. n1 could not reach a majority.',
+  )
   await clickButton(page, offer)
   expectSent({ verb: 'get', key: 'tea', serializable: true })
   expect(page.queryByRole('button', { name: offer })).toBeNull()

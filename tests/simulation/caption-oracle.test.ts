@@ -109,6 +109,8 @@ test('the oracle rejects invented verdicts', async () => {
 
   const kinds = ['down', 'paused', 'no-majority', 'slow-disk', 'proposal-lost', 'message-loss'] as const
   const listHeld = (request: number) =>
-    kinds.filter((kind) => hasObstacleHeld(request, { kind, member: 'n3' }, sample.listHistory()))
+    kinds.filter((kind) =>
+      hasObstacleHeld(request, { kind, member: 'n3', peer: 'n1', why: 'cut' }, sample.listHistory()),
+    )
   expect([first!, second!].map(listHeld)).toEqual([[], ['no-majority']])
 })

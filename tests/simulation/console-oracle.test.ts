@@ -3,7 +3,6 @@ import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import { commandName, type EtcdctlCommandSpec } from '../../src/etcd/etcdctl/command-spec.ts'
 import { getEtcdctl } from '../../src/etcd/etcdctl/etcdctl.ts'
 import { getEtcdutl } from '../../src/etcd/etcdctl/etcdutl.ts'
-import { findRequestObstacle } from '../../src/model/frames/request-obstacle.ts'
 import type { Input } from '../../src/model/input/input.ts'
 import { CTRL_C } from '../../src/model/panels/console.ts'
 import { defaultAppClusterConfig } from '../../src/model/recording/config.ts'
@@ -126,7 +125,7 @@ describe('a request that a follower cannot serve has its real cause', () => {
     const last = run.samples.at(-1)!
     const request = last.world.clients[0]!.requests.at(-1)!
     // Some commands ignore the timeout.
-    if (request.state === 'waiting') expect(findRequestObstacle(request, last.world)?.kind).toBe(kind)
+    if (request.state === 'waiting') expect(request.obstacle?.kind).toBe(kind)
     else expect(request).toMatchObject({ state: 'timeout', status: { obstacle: { kind } } })
     expect(listFalseCauses(last, new Set())).toEqual([])
     expect(findRunContradictions(run)).toEqual({})
@@ -178,7 +177,7 @@ describe('a cluster that is stuck says why', () => {
       [star, 30_000],
     ],
     ['Your request cannot finish. n1 hears nobody.', false, [deaf, [put('n1')], 3000]],
-    ['Your read has no answer yet. n1 still leads, but has no majority.', false, [deaf, [get], 3000]],
+    ['Your read has no answer yet. The leader, n1, has no majority.', false, [deaf, [get], 3000]],
     ['Your request cannot finish. n2 cannot hear the leader.', true, [[cut('n1', 'n2')], [put('n2')], 600]],
     [
       'No member can win an election. Only n2 reaches a majority, and its log is too old.',

@@ -220,7 +220,7 @@ const pause: SimInputOfKind<'pause'> = { kind: 'pause', member: 'n1' }
 
 test.each<[string, Record<number, Input[]>]>([
   [
-    'Its proposal was dropped',
+    'n1 forwarded it to n3, but their link was cut',
     { 0: [cut('n1', 'n3'), { ...PUT, to: ['n1'] }], 1000: [{ kind: 'heal' }], 4900: [pause] },
   ],
   [
@@ -228,7 +228,7 @@ test.each<[string, Record<number, Input[]>]>([
     { 0: [...['n1', 'n2', 'n4'].map(crash), PUT], 4950: [{ kind: 'restart', member: 'n4' }] },
   ],
   [
-    'Its proposal was dropped',
+    'n1 forwarded it to n3, but their link was cut',
     {
       0: [pause, { ...PUT, to: ['n1'] }],
       2800: [cut('n1', 'n3'), { kind: 'resume', member: 'n1' }],
@@ -271,8 +271,8 @@ test.each<[string, Record<number, Input[]>]>([
 })
 
 test.each([
-  ['en', 'Its proposal was dropped, and Raft does not resend it.'],
-  ['zh', '它的提案被丢弃了，Raft 不会重发提案。'],
+  ['en', 'n3 could not reach a majority.'],
+  ['zh', '当时 n3 联系不上过半成员。'],
 ] as const)('a dropped retry does not deny that a leader got the first attempt, in %s', (lang, expected) => {
   const isolate = split('n3', 'n1 n2 n4 n5')
   const byMs: Record<number, Input> = {

@@ -129,6 +129,6 @@ test.each(VIEW_NAMES)('the %s view captions the result of each kind of read', as
   expect(await msUntil('n2 cannot reach a majority')).toBeLessThan(2000)
   await session.readSample('n2', { serializable: true })
   await msUntil('which was stale')
-  await msUntil('n2 could not confirm that its copy was up to date')
+  await msUntil('n2 could not reach a majority')
   session.dispose()
 })

@@ -15,7 +15,6 @@ import { SeekableRun } from '../../src/worker/run/seekable-run.ts'
 import { coveringSeeds } from '../support/seeds.ts'
 import { afterHold } from '../../src/model/playhead-time.ts'
 import { sampleWrite } from '../../src/worker/plan/storage-actions.ts'
-import { findRequestObstacle } from '../../src/model/frames/request-obstacle.ts'
 import { buildWorldFromSim } from '../../src/worker/frames/world.ts'
 import { caseCount } from '../support/scale.ts'
 import { CLOSE_UPS } from '../../src/model/view.ts'
@@ -247,12 +246,11 @@ test.each(STUCK_ROWS)(
       const lookAt = (at: number) => {
         run.moveTo(posAtEndOfInstant(at))
         const world = buildWorldFromSim(run.sim, run.analysisAt(run.sim.pos))
-        return [world.clients[0]!.requests.find((one) => one.request === request)!, world] as const
+        return world.clients[0]!.requests.find((one) => one.request === request)!
       }
       let explainedAt = sentAt
-      while (explainedAt < deadline && findRequestObstacle(...lookAt(explainedAt)) === null)
-        explainedAt += 5000
-      expect(lookAt(deadline + SECOND)[0]).toMatchObject({
+      while (explainedAt < deadline && lookAt(explainedAt).obstacle === undefined) explainedAt += 5000
+      expect(lookAt(deadline + SECOND)).toMatchObject({
         doneAt: deadline,
         status: { obstacle: { member: expect.any(String) as string } },
       })

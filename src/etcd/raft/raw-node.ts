@@ -264,6 +264,11 @@ export class RawNode {
     return this.raft.journal.drain()
   }
 
+  /** Whether this leader holds back reads until it has committed an entry of its own term. */
+  get hasDeferredReads(): boolean {
+    return this.raft.role === 'leader' && this.raft.pendingReadIndexMessages.length > 0
+  }
+
   private stepLocal(m: Message): ProposeResult {
     const result = step(this.raft, m)
     emitRaftStateChanges(this.raft)

@@ -1,6 +1,7 @@
 import { ID_NONE } from '../../base/id64.ts'
 import type { RaftEvent } from '../raft/raft-event.ts'
 import type { PendingProposal, Proposal } from './proposals.ts'
+import { RPC_ERRORS } from './rpc/errors.ts'
 import { errorResponse, type ServerHost } from './server-host.ts'
 import type { ServerState } from './server-state.ts'
 
@@ -37,8 +38,7 @@ export function proposeOrQueue(server: ServerState, proposal: Proposal, host: Se
   if (events.length > 0) host.raft(events)
   if (error === null) return
   all.delete(proposal.id)
-  if (request > 0)
-    host.respond(request, errorResponse('rpc error: code = Unknown desc = raft proposal dropped'))
+  if (request > 0) host.respond(request, errorResponse(RPC_ERRORS.proposalDropped))
 }
 
 /** Proposes everything that was queued while no leader was known. */

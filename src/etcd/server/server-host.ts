@@ -3,6 +3,7 @@ import type { ApiResponse, ResponseHeader } from '../pb/rpcpb.ts'
 import type { ConfState, Message } from '../pb/raftpb.ts'
 import type { ClientRequest } from '../../model/input/client-request.ts'
 import type { SimMicros } from '../../model/position.ts'
+import type { Refusal } from '../../model/frames/request-cause.ts'
 import type { DiskEvent } from '../../model/events/disks.ts'
 import type { KeySpaceEvent } from '../../model/events/key-space.ts'
 import type { TraceEventKind, TraceEventOf, TraceEventHeader } from '../../model/events/trace.ts'
@@ -62,7 +63,12 @@ export type ServerResponse =
       readonly revision: number
       readonly last: boolean
     }
-  | { readonly status: 'error'; readonly error: string; readonly last: true }
+  | {
+      readonly status: 'error'
+      readonly error: string
+      readonly last: true
+      readonly refusal?: Refusal | null
+    }
 
 export function errorResponse(error: string): ServerResponse {
   return { status: 'error', error, last: true }

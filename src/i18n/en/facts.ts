@@ -64,13 +64,6 @@ export const deposedLeaderFact: StateClaimTemplate<ClaimOfKind<'replaced'>> = (f
 export const clockSkewFact: StateClaimTemplate<ClaimOfKind<'clock-skew'>> = (f) =>
   p`${memberTextPart(f.member)} uses its own clock, which runs at ${f.percent}% of real speed.`
 
-export const forwardedProposalFact: StateClaimTemplate<ClaimOfKind<'forwarded-write'>> = (f) =>
-  f.to === null
-    ? p`${memberTextPart(f.member)} had held it, because it had no leader to forward it to.`
-    : f.lost
-      ? p`${memberTextPart(f.member)} had forwarded it to ${memberTextPart(f.to)}. That message was lost, and it is not retried.`
-      : p`${memberTextPart(f.member)} thought ${memberTextPart(f.to)} was the leader, so the write had to go there first.`
-
 /** States whether a write was in no log, uncommitted or committed when its client stopped waiting. */
 export const writeStatusFact: StateClaimTemplate<ClaimOfKind<'write'>> = (f) => {
   switch (f.status) {
@@ -80,18 +73,6 @@ export const writeStatusFact: StateClaimTemplate<ClaimOfKind<'write'>> = (f) => 
       return p`At that moment the write was entry ${f.index} in the ${pluralize(f.members.length, 'log', 'logs')} of ${memberListParts(f.members)}, and was not committed.`
     case 'committed':
       return p`At that moment the write was committed, as entry ${f.index}; only the response did not arrive.`
-  }
-}
-
-/** Explains why a write was dropped before it reached any log. */
-export const droppedWriteFact: StateClaimTemplate<ClaimOfKind<'dropped-write'>> = (f) => {
-  switch (f.why) {
-    case 'handover':
-      return p`${memberTextPart(f.member)} had dropped it while transferring leadership to ${f.to === null ? 'another member' : memberTextPart(f.to)}.`
-    case 'no-leader':
-      return p`${memberTextPart(f.member)} had dropped it, because it had no leader to forward it to.`
-    case 'removed':
-      return p`${memberTextPart(f.member)} had dropped it, because it was no longer a member.`
   }
 }
 

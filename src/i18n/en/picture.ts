@@ -1,4 +1,6 @@
-import type { RequestObstacle } from '../../model/frames/world.ts'
+import { describeObstacle } from '../request-cause-texts.ts'
+import { requestCauses } from './request-causes.ts'
+import type { RequestObstacle } from '../../model/frames/request-cause.ts'
 import type { EntryLabelFields } from '../phrases.ts'
 import { formatEntryLabel, formatInteger, pluralize, formatReplyFinding } from './phrases.ts'
 
@@ -117,57 +119,13 @@ export const picture = {
   lostAfterAck: 'It was acknowledged',
   lostAfterAckBrief: 'Acknowledged',
   neverCommits: (p: { to: string }) => `Sent to ${p.to}, it can never commit`,
-  lostInTransit: (p: { to: string }) => `Write lost after ${p.to} forwarded it`,
   lostBecause: (p: { reason: string }) => `Write lost · ${p.reason}`,
-  wentDown: (p: { member: string }) => `${p.member} went down before it answered`,
   lostVia: (p: { to: string }) => `Write lost via ${p.to}`,
   lostViaBrief: (p: { to: string }) => `${p.to}: lost`,
-  obstacle: ({ kind, member, peer = member, isPast }: RequestObstacle & { isPast: boolean }) => {
-    const [is, cannot, has] = isPast ? ['was', 'could not', 'had'] : ['is', 'cannot', 'has']
-    return {
-      down: `${member} ${is} down`,
-      paused: `${member} ${is} paused`,
-      'peer-paused': `${peer} ${is} paused`,
-      'no-majority': `${member} ${cannot} reach a majority`,
-      'leader-unreachable': `${member} ${cannot} reach the leader`,
-      deaf: `${member} ${isPast ? 'heard' : 'hears'} nobody`,
-      'leader-unheard': `${member} ${cannot} hear the leader`,
-      'stuck-leader': `The leader, ${member}, ${cannot} commit`,
-      'no-leader': `${member} ${has} no leader`,
-      'leader-changed': 'Interrupted by a change of leader',
-      'slow-disk': `${member}’s disk ${is} slow`,
-      overwritten: 'Lost to a newer leader',
-      'proposal-lost': 'Lost on its way to the leader',
-      'awaits-retry': isPast ? 'An attempt was lost' : 'Lost, and will be retried',
-      'change-ignored': 'Ignored by the leader',
-      'read-index-lost': `${member}’s ReadIndex was lost`,
-      'read-deferred': `${peer} ${has} no entry of its term`,
-      'message-loss': `The network ${is} losing messages`,
-      'slow-network': `The network ${is} too slow`,
-    }[kind]
-  },
-  obstacleBrief: ({ kind, member, peer = member, isPast }: RequestObstacle & { isPast: boolean }) =>
-    ({
-      down: `${member}${isPast ? ' was' : ':'} down`,
-      paused: `${member}${isPast ? ' was' : ':'} paused`,
-      'peer-paused': `${peer}${isPast ? ' was' : ':'} paused`,
-      'no-majority': `${member}: no majority`,
-      'leader-unreachable': `${member}: cut off`,
-      deaf: `${member}: cut off`,
-      'leader-unheard': `${member}: cut off`,
-      'stuck-leader': `${member}: no majority`,
-      'no-leader': `${member}: no leader`,
-      'leader-changed': 'Leader change',
-      'slow-disk': `${member}: slow disk`,
-      overwritten: 'Overwritten',
-      'proposal-lost': 'Message lost',
-      'awaits-retry': 'Attempt lost',
-      'change-ignored': 'Ignored',
-      'read-index-lost': 'Message lost',
-      'read-deferred': `${peer}: no commit`,
-      'message-loss': 'Lossy network',
-      'slow-network': 'Slow network',
-    })[kind],
+  obstacle: (p: { obstacle: RequestObstacle; isPast: boolean }) =>
+    describeObstacle(requestCauses, p.obstacle, p.isPast).row,
+  obstacleBrief: (p: { obstacle: RequestObstacle; isPast: boolean }) =>
+    describeObstacle(requestCauses, p.obstacle, p.isPast).brief,
   readConfirmed: 'A majority confirmed the leader',
   readConfirmedBrief: (p: { to: string }) => `${p.to}: confirmed`,
   ownCopy: (p: { to: string }) => `From ${p.to}’s own copy`,

@@ -1,54 +1,14 @@
 /** The captions of free play that describe the present: a waiting request, the cluster's condition, or the view. */
+import { describeObstacle } from '../request-cause-texts.ts'
+import { requestCauses } from './request-causes.ts'
 import { b, codeTextPart, entryTextPart, memberTextPart as name, p, type StateTexts } from '../text-part.ts'
 import { diskCondition } from './disk-fault-captions.ts'
 import { memberListParts, pluralize, termPart } from './phrases.ts'
 
-const request: StateTexts['request'] = ({ action, isEarlier, kind, member, peer = member }) => {
-  const yours = p`Your ${isEarlier ? 'earlier ' : ''}${action}`
-  // It may yet be lost, so this promises nothing.
-  const waits = b`${yours} has no answer yet.`
-  const stuck = b`${yours} cannot ${action === 'write' ? 'commit' : 'finish'}.`
-  // Its entry may still commit.
-  const unanswered = b`${yours} cannot finish.`
-  switch (kind) {
-    case 'down':
-    case 'paused':
-      return p`${waits} ${name(member)} is ${kind}.`
-    case 'peer-paused':
-      return p`${waits} ${name(member)} waits for ${name(peer)}, which is paused.`
-    case 'no-majority':
-      return p`${stuck} ${name(member)} cannot reach a majority.`
-    case 'leader-unreachable':
-      return p`${unanswered} ${name(member)} is cut off from the leader.`
-    case 'deaf':
-      return p`${unanswered} ${name(member)} hears nobody.`
-    case 'leader-unheard':
-      return p`${unanswered} ${name(member)} cannot hear the leader.`
-    case 'stuck-leader':
-      return p`${waits} ${name(member)} still leads, but has no majority.`
-    case 'no-leader':
-      return p`${waits} ${name(member)} needs a leader first.`
-    case 'leader-changed':
-      return p`${waits} A leader took it, but ${name(member)} needs a new one to learn the outcome.`
-    case 'slow-disk':
-      return p`${waits} ${name(member)}’s disk is slow.`
-    case 'overwritten':
-      return p`${stuck} A new leader has committed without it.`
-    case 'proposal-lost':
-      return p`${stuck} Its proposal was dropped, and Raft does not resend it.`
-    case 'awaits-retry':
-      return p`${waits} It was lost, and its client retries after a timeout.`
-    case 'read-deferred':
-      return p`${waits} ${name(peer)} must first commit a write in its own term.`
-    case 'slow-network':
-      return p`${waits} The network is slow.`
-    case 'message-loss':
-      return p`${waits} The network is losing messages.`
-    case 'change-ignored':
-      return p`${stuck} The leader ignored it, as another change might be pending.`
-    case 'read-index-lost':
-      return p`${waits} ${name(member)} got no answer from the leader.`
-  }
+const request: StateTexts['request'] = ({ action, isEarlier, outlook, obstacle }) => {
+  const verb = outlook === 'doomed' && action === 'write' ? 'commit' : 'finish'
+  const state = outlook === 'open' ? 'has no answer yet' : `cannot ${verb}`
+  return p`${b`Your ${isEarlier ? 'earlier ' : ''}${action} ${state}.`} ${describeObstacle(requestCauses, obstacle, false).sentence}.`
 }
 
 const FAULTS = {

@@ -1,4 +1,6 @@
 /** The captions of free play that describe a whole action, beginning with its worst consequence. */
+import { describeObstacle } from '../request-cause-texts.ts'
+import { requestCauses } from './request-causes.ts'
 import type { Consequence } from '../../model/frames/consequence.ts'
 import {
   b,
@@ -49,35 +51,9 @@ export const summaryTexts: SummaryTexts = {
         return what.verb === 'get' && what.serializable
           ? p`${b`${name(to)} answered from its own copy, which was stale.`} A serializable read asks nobody else.`
           : p`${b`The result of ${request} is stale.`} ${name(to)} lacks a write that was acknowledged.`
-      case 'blocked':
-        return p`${b`${request} got no answer.`} ${name(to)} could not confirm that its copy was up to date.`
     }
   },
-  blocked: ({ obstacle: { kind, member, peer = member } }) => {
-    const it = name(member)
-    const reasons = {
-      down: p`${it} was down`,
-      paused: p`${it} was paused`,
-      'peer-paused': p`${name(peer)} was paused`,
-      'no-majority': p`${it} could not reach a majority`,
-      'leader-unreachable': p`${it} could not reach the leader`,
-      deaf: p`${it} heard nobody`,
-      'leader-unheard': p`${it} could not hear the leader`,
-      'stuck-leader': p`The leader, ${it}, had no majority`,
-      'no-leader': p`${it} had no leader`,
-      'leader-changed': p`${it} lost its leader meanwhile`,
-      'slow-disk': p`${it}’s disk was slow`,
-      overwritten: p`Unknown to its client, a new leader has committed without it`,
-      'proposal-lost': p`Its proposal was dropped, and Raft does not resend it`,
-      'awaits-retry': p`An attempt was lost, and the retry came too late`,
-      'change-ignored': p`The leader ignored it, as another change might be pending`,
-      'read-index-lost': p`${it} got no answer from the leader`,
-      'read-deferred': p`${name(peer)} had committed nothing in its term`,
-      'slow-network': p`The network was too slow`,
-      'message-loss': p`The network was losing messages`,
-    }
-    return p` ${reasons[kind]}.`
-  },
+  blocked: ({ obstacle }) => p` ${describeObstacle(requestCauses, obstacle, true).sentence}.`,
   lostWriteDone: ({ what }) =>
     p`${b`${codeTextPart(formatClientCommand(what))} got no response, and is lost.`} It can never commit, but its client cannot know that.`,
   writeDone: ({ what, member, fault }) => {

@@ -53,13 +53,6 @@ export const deposedLeaderFact: StateClaimTemplate<ClaimOfKind<'replaced'>> = (f
 export const clockSkewFact: StateClaimTemplate<ClaimOfKind<'clock-skew'>> = (f) =>
   p`${memberTextPart(f.member)} 按自己的时钟计时，而它的时钟速度是正常的 ${f.percent}%。`
 
-export const forwardedProposalFact: StateClaimTemplate<ClaimOfKind<'forwarded-write'>> = (f) =>
-  f.to === null
-    ? p`${memberTextPart(f.member)} 不知道谁是领导者，没法转发，就一直留着它。`
-    : f.lost
-      ? p`${memberTextPart(f.member)} 把它转发给了 ${memberTextPart(f.to)}。那条消息丢了，也不会有人重发。`
-      : p`${memberTextPart(f.member)} 认为领导者是 ${memberTextPart(f.to)}，所以它得先转到那里。`
-
 /** States whether a write was in no log, uncommitted or committed when its client stopped waiting. */
 export const writeStatusFact: StateClaimTemplate<ClaimOfKind<'write'>> = (f) => {
   switch (f.status) {
@@ -69,18 +62,6 @@ export const writeStatusFact: StateClaimTemplate<ClaimOfKind<'write'>> = (f) => 
       return p`那一刻，这次写入在 ${memberListParts(f.members)} 的日志里，是条目 ${f.index}，还没有提交。`
     case 'committed':
       return p`那一刻，这次写入已经提交，是条目 ${f.index}；只是回复没到。`
-  }
-}
-
-/** Explains why a write was dropped before it reached any log. */
-export const droppedWriteFact: StateClaimTemplate<ClaimOfKind<'dropped-write'>> = (f) => {
-  switch (f.why) {
-    case 'handover':
-      return p`是 ${memberTextPart(f.member)} 丢弃的：当时它正在把领导权移交给 ${f.to === null ? '别人' : memberTextPart(f.to)}。`
-    case 'no-leader':
-      return p`是 ${memberTextPart(f.member)} 丢弃的：它不知道领导者是谁，无法转发。`
-    case 'removed':
-      return p`是 ${memberTextPart(f.member)} 丢弃的：它那时已经不是成员了。`
   }
 }
 

@@ -1,3 +1,5 @@
+import { describeObstacle } from '../request-cause-texts.ts'
+import { requestCauses } from './request-causes.ts'
 import { formatEntryLabel, formatReplyFinding } from './phrases.ts'
 import type { Catalog } from '../catalog.ts'
 
@@ -106,57 +108,11 @@ export const picture: Catalog<'picture'> = {
   lostAfterAck: '此前已向客户端确认',
   lostAfterAckBrief: '此前已确认',
   neverCommits: (p) => `发给了 ${p.to}，已不可能提交`,
-  lostInTransit: (p) => `${p.to} 转发之后丢失`,
   lostBecause: (p) => `写入已丢失：${p.reason}`,
-  wentDown: (p) => `${p.member} 还没回复就宕机了`,
   lostVia: (p) => `发给 ${p.to} 的写入已丢失`,
   lostViaBrief: (p) => `${p.to}：丢失`,
-  obstacle: ({ kind, member, peer = member, isPast }) => {
-    const who = isPast ? `当时 ${member}` : member
-    return {
-      down: `${who} 已宕机`,
-      paused: `${who} 已暂停`,
-      'peer-paused': `${isPast ? '当时 ' : ''}${peer} 已暂停`,
-      'no-majority': `${who} 联系不上过半成员`,
-      'leader-unreachable': `${who} 联系不上领导者`,
-      deaf: `${who} 收不到任何消息`,
-      'leader-unheard': `${who} 收不到领导者的消息`,
-      'stuck-leader': `${isPast ? '当时' : ''}领导者 ${member} 无法提交`,
-      'no-leader': `${who} 没有领导者`,
-      'leader-changed': '被领导者更替打断',
-      'slow-disk': `${who} 的磁盘太慢`,
-      overwritten: '已被新领导者的条目取代',
-      'proposal-lost': '在发往领导者的途中丢失',
-      'awaits-retry': isPast ? '有一次尝试丢失了' : '已丢失，将会重试',
-      'change-ignored': '被领导者忽略了',
-      'read-index-lost': `${member} 的 ReadIndex 丢失了`,
-      'read-deferred': `${isPast ? '当时 ' : ''}${peer} 没有本任期的条目`,
-      'slow-network': '网络延迟太高',
-      'message-loss': '网络大量丢包',
-    }[kind]
-  },
-  obstacleBrief: ({ kind, member, peer = member, isPast }) =>
-    ({
-      down: `${member} ${isPast ? '当时' : ''}宕机`,
-      paused: `${member} ${isPast ? '当时' : ''}暂停`,
-      'peer-paused': `${peer} ${isPast ? '当时' : ''}暂停`,
-      'no-majority': `${member} 连不上多数`,
-      'leader-unreachable': `${member} 被隔开`,
-      deaf: `${member} 被隔开`,
-      'leader-unheard': `${member} 被隔开`,
-      'stuck-leader': `${member} 无法提交`,
-      'no-leader': `${member} 没有领导者`,
-      'leader-changed': '领导者更替',
-      'slow-disk': `${member} 磁盘慢`,
-      overwritten: '已被覆盖',
-      'proposal-lost': '消息丢失',
-      'awaits-retry': '尝试丢失',
-      'change-ignored': '被忽略',
-      'read-index-lost': '消息丢失',
-      'read-deferred': `${peer} 尚未提交`,
-      'slow-network': '网络太慢',
-      'message-loss': '网络丢包',
-    })[kind],
+  obstacle: (p) => describeObstacle(requestCauses, p.obstacle, p.isPast).row,
+  obstacleBrief: (p) => describeObstacle(requestCauses, p.obstacle, p.isPast).brief,
   readConfirmed: '过半成员确认了领导者',
   readConfirmedBrief: (p) => `${p.to} 已确认`,
   ownCopy: (p) => `来自 ${p.to} 自己的副本`,

@@ -8,6 +8,7 @@ import {
   violationCaption,
 } from './cluster-captions.ts'
 import { electionCaptions, voteCaption, replicationCaptions, membershipCaptions } from './raft-captions.ts'
+import { requestCauses } from './request-causes.ts'
 import { stateTexts } from './state-captions.ts'
 import { storageTexts } from './storage-captions.ts'
 import {
@@ -39,9 +40,7 @@ import {
   blockedOnDiskFact,
   deposedLeaderFact,
   clockSkewFact,
-  forwardedProposalFact,
   writeStatusFact,
-  droppedWriteFact,
   writeOutcomeFact,
   CITED_RULE_TEXTS,
 } from './facts.ts'
@@ -85,6 +84,7 @@ export const texts: StartupTexts = {
   },
   storage: storageTexts,
   summaries: summaryTexts,
+  requestCauses,
   stages: stageTexts,
   states: stateTexts,
   glossary: glossaryEntries,
@@ -106,9 +106,7 @@ export const texts: StartupTexts = {
     'blocked-on-disk': blockedOnDiskFact,
     replaced: deposedLeaderFact,
     'clock-skew': clockSkewFact,
-    'forwarded-write': forwardedProposalFact,
     write: writeStatusFact,
-    'dropped-write': droppedWriteFact,
     'write-outcome': writeOutcomeFact,
   },
   formatGoal: ({ syntax }) => translateCondition(syntax),

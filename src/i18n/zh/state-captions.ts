@@ -1,3 +1,5 @@
+import { describeObstacle } from '../request-cause-texts.ts'
+import { requestCauses } from './request-causes.ts'
 import { b, codeTextPart, entryTextPart, memberTextPart as name, p, type StateTexts } from '../text-part.ts'
 import { diskCondition } from './disk-fault-captions.ts'
 import { memberListParts, termPart } from './phrases.ts'
@@ -10,50 +12,10 @@ const FAULTS = {
   unstarted: '尚未启动',
 } as const
 
-const request: StateTexts['request'] = ({ action, isEarlier, kind, member, peer = member }) => {
-  const yours = p`你${isEarlier ? '之前' : ''}的${ACTIONS[action]}`
-  const waits = b`${yours}还没有得到响应。`
-  const stuck = b`${yours}无法${action === 'write' ? '提交' : '完成'}。`
-  const unanswered = b`${yours}无法完成。`
-  switch (kind) {
-    case 'down':
-    case 'paused':
-      return p`${waits}${name(member)} ${FAULTS[kind]}。`
-    case 'peer-paused':
-      return p`${waits}${name(member)} 在等待已暂停的 ${name(peer)}。`
-    case 'no-majority':
-      return p`${stuck}${name(member)} 连不上过半成员。`
-    case 'leader-unreachable':
-      return p`${unanswered}${name(member)} 与领导者断开了。`
-    case 'deaf':
-      return p`${unanswered}${name(member)} 收不到任何成员的消息。`
-    case 'leader-unheard':
-      return p`${unanswered}${name(member)} 收不到领导者的消息。`
-    case 'stuck-leader':
-      return p`${waits}${name(member)} 还是领导者，却得不到过半成员的确认。`
-    case 'no-leader':
-      return p`${waits}${name(member)} 要先有领导者。`
-    case 'leader-changed':
-      return p`${waits}原领导者已收下它，但 ${name(member)} 要等新领导者才能知道结果。`
-    case 'slow-disk':
-      return p`${waits}${name(member)} 的磁盘很慢。`
-    case 'overwritten':
-      return p`${stuck}新领导者提交的日志里没有它。`
-    case 'proposal-lost':
-      return p`${stuck}它的提案被丢弃了，Raft 不会重发提案。`
-    case 'awaits-retry':
-      return p`${waits}它丢失了，客户端会在超时后重试。`
-    case 'read-deferred':
-      return p`${waits}${name(peer)} 必须先在本任期提交一次写入。`
-    case 'slow-network':
-      return p`${waits}网络延迟很高。`
-    case 'message-loss':
-      return p`${waits}网络正在大量丢包。`
-    case 'change-ignored':
-      return p`${stuck}可能还有变更未完成，所以领导者忽略了它。`
-    case 'read-index-lost':
-      return p`${waits}${name(member)} 没有收到领导者的回复。`
-  }
+const request: StateTexts['request'] = ({ action, isEarlier, outlook, obstacle }) => {
+  const verb = outlook === 'doomed' && action === 'write' ? '提交' : '完成'
+  const state = outlook === 'open' ? '还没有得到响应' : `无法${verb}`
+  return p`${b`你${isEarlier ? '之前' : ''}的${ACTIONS[action]}${state}。`}${describeObstacle(requestCauses, obstacle, false).sentence}。`
 }
 
 const condition: StateTexts['condition'] = (c) => {

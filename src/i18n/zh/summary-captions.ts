@@ -1,3 +1,5 @@
+import { describeObstacle } from '../request-cause-texts.ts'
+import { requestCauses } from './request-causes.ts'
 import type { Consequence } from '../../model/frames/consequence.ts'
 import {
   b,
@@ -37,35 +39,9 @@ export const summaryTexts: SummaryTexts = {
         return what.verb === 'get' && what.serializable
           ? p`${b`${name(to)} 用自己的副本作答，结果已过时。`}串行读不询问其他成员。`
           : p`${b`${request}的结果已过时。`}${name(to)} 缺少一次已确认的写入。`
-      case 'blocked':
-        return p`${b`${request}没有得到结果。`}${name(to)} 当时无法确认自己的副本是最新的。`
     }
   },
-  blocked: ({ obstacle: { kind, member, peer = member } }) => {
-    const it = name(member)
-    const reasons = {
-      down: p`当时 ${it} 已宕机`,
-      paused: p`当时 ${it} 已暂停`,
-      'peer-paused': p`当时 ${name(peer)} 已暂停`,
-      'no-majority': p`当时 ${it} 联系不上过半成员`,
-      'leader-unreachable': p`当时 ${it} 联系不上领导者`,
-      deaf: p`当时 ${it} 收不到任何消息`,
-      'leader-unheard': p`当时 ${it} 收不到领导者的消息`,
-      'stuck-leader': p`当时领导者 ${it} 没有过半成员的支持`,
-      'no-leader': p`当时 ${it} 没有领导者`,
-      'leader-changed': p`其间 ${it} 失去了领导者`,
-      'slow-disk': p`当时 ${it} 的磁盘太慢`,
-      overwritten: p`新领导者已经越过它提交，但客户端无从得知`,
-      'proposal-lost': p`它的提案被丢弃了，Raft 不会重发提案`,
-      'awaits-retry': p`有一次尝试丢失了，重试又来得太晚`,
-      'change-ignored': p`可能还有变更未完成，所以领导者忽略了它`,
-      'read-index-lost': p`${it} 没有得到领导者的回复`,
-      'read-deferred': p`当时 ${name(peer)} 在本任期还没有提交过条目`,
-      'slow-network': p`当时网络延迟太高`,
-      'message-loss': p`当时网络大量丢包`,
-    }
-    return p`${reasons[kind]}。`
-  },
+  blocked: ({ obstacle }) => p`${describeObstacle(requestCauses, obstacle, true).sentence}。`,
   lostWriteDone: ({ what }) =>
     p`${b`${quote(formatClientCommand(what))}没有收到响应，已经丢失。`}它永远不会提交，但客户端无从得知。`,
   writeDone: ({ what, member, fault }) => {

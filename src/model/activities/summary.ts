@@ -2,14 +2,8 @@
 import type { TraceEvent } from '../events/trace.ts'
 import { type Consequence, findConsequence } from '../frames/consequence.ts'
 import { findWriteDisk, type WriteDisk } from '../frames/disk-faults.ts'
-import { isLeaderMissing } from '../frames/request-obstacle.ts'
-import {
-  findLossTime,
-  type RequestObstacle,
-  type RequestStatus,
-  type RequestVerdict,
-  type World,
-} from '../frames/world.ts'
+import type { RequestObstacle } from '../frames/request-cause.ts'
+import { findLossTime, type RequestStatus, type ReadVerdict, type World } from '../frames/world.ts'
 import { USER_CLIENT_NAME } from '../input/client-name.ts'
 import { findSubjectName, readsOneValue } from '../input/client-request.ts'
 import type { Name } from '../name.ts'
@@ -24,7 +18,7 @@ export type MilestoneSummary =
   | { readonly kind: 'writesDone'; readonly count: number; readonly revision: number }
   /** The user's request names the member `about` by its ID. */
   | { readonly kind: 'changeSent'; readonly about: Name }
-  | { readonly kind: 'readDone'; readonly to: Name; readonly verdict: RequestVerdict }
+  | { readonly kind: 'readDone'; readonly to: Name; readonly verdict: ReadVerdict }
   /** No reply came, because of this. Its text follows the event's own caption. */
   | { readonly kind: 'blocked'; readonly obstacle: RequestObstacle }
   | ({ readonly kind: 'writeDone' } & WriteDisk)
@@ -59,14 +53,13 @@ export function findSummary(event: TraceEvent, world: World): MilestoneSummary |
   }
   if (done === undefined) return undefined
   if (event.status !== 'ok' && findLossTime(done) !== null) return { kind: 'lostWriteDone' }
-  if (status !== undefined && isVerdict(status) && readsOneValue(event.what))
-    if (status.kind !== 'blocked' || isLeaderMissing(status.obstacle))
-      return { kind: 'readDone', to: done.to, verdict: status }
+  if (status !== undefined && isReadVerdict(status) && readsOneValue(event.what))
+    return { kind: 'readDone', to: done.to, verdict: status }
   if (blocked !== undefined) return blocked
   const disk = findWriteDisk(event, world)
   return disk === null ? undefined : { kind: 'writeDone', ...disk }
 }
 
-function isVerdict(status: RequestStatus): status is RequestVerdict {
-  return ['confirmed', 'own-copy', 'stale', 'blocked'].includes(status.kind)
+function isReadVerdict(status: RequestStatus): status is ReadVerdict {
+  return ['confirmed', 'own-copy', 'stale'].includes(status.kind)
 }

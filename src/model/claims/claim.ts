@@ -1,7 +1,6 @@
 import type { TermAndIndex, ProgressState } from '../raft-state.ts'
 import type { Name } from '../name.ts'
 import type { SimMicros } from '../position.ts'
-import type { DroppedProposal } from '../events/clients.ts'
 import type { RaceTimer } from '../events/elections.ts'
 import type { CaptionedEventKind } from '../events/event-specs.ts'
 import type { StorageEventKind } from '../events/storage-topics.ts'
@@ -33,7 +32,6 @@ export type ClusterStateClaim =
   | VoterTally
   | ElectionRace
   | UnansweredWriteStatus
-  | ({ readonly kind: 'dropped-write' } & DroppedProposal)
   | WriteOutcome
   /**
    * The voters' match indexes as known to the leader, highest first. The one at `position` sets the commit index, `to`.
@@ -72,17 +70,6 @@ export type ClusterStateClaim =
   | { readonly kind: 'replaced'; readonly member: Name; readonly by: Name; readonly term: number }
   /** The speed of the member's clock in percent, if it is not 100. */
   | { readonly kind: 'clock-skew'; readonly member: Name; readonly percent: number }
-  /**
-   * The member forwarded a write to `to`, and `lost` says whether that message was dropped. If `to` is null, it knew no
-   * leader and held the write.
-   */
-  | {
-      readonly kind: 'forwarded-write'
-      readonly request: number
-      readonly member: Name
-      readonly to: Name | null
-      readonly lost: boolean
-    }
 
 /** The replication and commit status of one log entry across the cluster. */
 export interface EntryReplicationStatus extends TermAndIndex {

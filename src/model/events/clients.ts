@@ -12,7 +12,7 @@ import type { ReplyFacts } from './reply.ts'
 export type ReplyStatus = 'ok' | 'error' | 'timeout' | 'lost' | 'unavailable'
 
 /** The member that dropped a client's proposal, and the reason. */
-export interface DroppedProposal {
+interface DroppedProposal {
   readonly request: number
   readonly member: Name
   readonly why: ProposalDropReason

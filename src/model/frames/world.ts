@@ -1,3 +1,4 @@
+import type { RequestObstacle } from './request-cause.ts'
 import type { DataFilesView } from './data-files.ts'
 import type { TermAndIndex, ProgressState, RaftRole } from '../raft-state.ts'
 import type { ClientRequest } from '../input/client-request.ts'
@@ -217,22 +218,16 @@ export interface ClientRequestView extends ReplyFacts {
   readonly eventCount?: number
   /** What an observer knows beyond the client's `state`. Unset if that is nothing. */
   readonly status?: RequestStatus | undefined
+  /** What holds up a foreground request that is still waiting. Unset while it is merely under way. */
+  readonly obstacle?: RequestObstacle | undefined
 }
 
 /** Where a request is, or what has become of it. */
 export type RequestStatus =
-  /** While the user waits: the request, its proposal or its latest ReadIndex request was sent to `to`, as the supposed leader. */
-  | { readonly kind: 'forwarded'; readonly to: Name; readonly isProposal: boolean }
-  /** While the user waits: its proposal or its latest ReadIndex request was dropped. */
-  | { readonly kind: 'dropped'; readonly isProposal: boolean }
-  /** While the user waits: a leader has taken the proposal, but has appended no entry for it. */
-  | { readonly kind: 'ignored' }
   /** While the user waits: a leader has its entry, which may be committed already. */
   | { readonly kind: 'appended'; readonly entry: TermAndIndex; readonly isCommitted: boolean }
   /** While the user waits: the reply is on its way. */
   | { readonly kind: 'replying' }
-  /** While the user waits: its proposal was dropped or overwritten, and its client has time left to repeat it. */
-  | { readonly kind: 'awaits-retry' }
   /** The write has taken effect, although its client has stopped waiting. `revision` is 0 if it changed no key. */
   | { readonly kind: 'committed'; readonly revision: number; readonly obstacle: RequestObstacle | null }
   /**
@@ -259,8 +254,10 @@ export function findLossTime({ status }: Pick<ClientRequestView, 'status'>): Sim
   return status?.kind === 'lost' ? status.reportedAt : null
 }
 
-/** An observer's assessment of a finished user request. */
-export type RequestVerdict =
+/** An observer's assessment of a finished user request. `blocked` says why no reply came. */
+export type RequestVerdict = ReadVerdict | { readonly kind: 'blocked'; readonly obstacle: RequestObstacle }
+
+export type ReadVerdict =
   /** A linearizable read, for which a majority confirmed the leader, or a serializable one that is not known to be stale. */
   | { readonly kind: 'confirmed' | 'own-copy' }
   /**
@@ -268,50 +265,6 @@ export type RequestVerdict =
    * the read returned. A read of a range or of a past revision is never stale.
    */
   | { readonly kind: 'stale'; readonly missed: 'put' | 'del'; readonly value: string | null }
-  /** No reply came, because of this. */
-  | { readonly kind: 'blocked'; readonly obstacle: RequestObstacle }
-
-/** Why a request cannot finish. `member` is the one that it was sent to or else the slow disk's owner or the stuck leader. */
-export interface RequestObstacle {
-  readonly kind:
-    | 'down'
-    | 'paused'
-    /** The member has forwarded the request to a paused `peer`, or still takes that one for the leader. */
-    | 'peer-paused'
-    | 'no-majority'
-    /** The member's messages get out, but none gets in. */
-    | 'deaf'
-    /** The member's messages reach the leader, so a write may commit, but the leader's do not come back. */
-    | 'leader-unheard'
-    /** The member still follows a leader that has no majority. */
-    | 'stuck-leader'
-    /** The member reaches a majority, but not the leader. */
-    | 'leader-unreachable'
-    /** The member reaches a majority, which has no leader yet, or none that the member knows of. */
-    | 'no-leader'
-    /** A leader has appended the write, and no longer leads. The member learns the outcome from the next one. */
-    | 'leader-changed'
-    | 'slow-disk'
-    /** A later leader has committed without the write's entry. */
-    | 'overwritten'
-    /** The latest proposal was dropped. Raft does not resend it, and its client makes no further attempt. */
-    | 'proposal-lost'
-    /** The proposal was dropped or overwritten. The client repeats the request once the member reports a timeout. */
-    | 'awaits-retry'
-    /** The leader has appended an empty entry in place of a membership change, because another may be under way. */
-    | 'change-ignored'
-    /** The member resends its ReadIndex request after half a second. */
-    | 'read-index-lost'
-    /** The leader, `peer`, has no entry of its own term, and defers reads until it has committed one. */
-    | 'read-deferred'
-    /** The network loses at least half of all messages. */
-    | 'message-loss'
-    /** A message that the request may need was slow. Only a timeout that has no other cause has this one. */
-    | 'slow-network'
-  readonly member: Name
-  /** The other member, for the kinds that name one. */
-  readonly peer?: Name
-}
 
 /** The request that the user has picked among those of remote clients. */
 export interface PickedRequestView {

@@ -1,3 +1,4 @@
+import type { RequestFailure } from '../frames/request-cause.ts'
 import type { World } from '../frames/world.ts'
 import type { SequenceData, SequenceQuery } from './sequence.ts'
 import type { SimMicros } from '../position.ts'
@@ -39,6 +40,7 @@ export type PanelResponse =
   | {
       readonly about: 'why'
       readonly card: WhyCardData | null
+      readonly failure?: RequestFailure | null
       readonly code: SourceLineDecision | null
       readonly world: World
     }

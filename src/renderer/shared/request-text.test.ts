@@ -101,8 +101,8 @@ test.each<[Partial<ClientRequestView>, string]>([
   [{ what: GET }, 'reading'],
   [{ status: { kind: 'appended', entry: { index: 9, term: 2 }, isCommitted: false } }, 'replicating'],
   [{ status: { kind: 'replying' } }, 'replying'],
-  [{ status: { kind: 'dropped', isProposal: true } }, 'waiting'],
-  [{ status: { kind: 'awaits-retry' } }, 'waiting'],
+  [{ obstacle: { kind: 'proposal-lost', member: 'n1', peer: 'n2', why: 'loss' } }, 'waiting'],
+  [{ obstacle: { kind: 'awaits-retry', member: 'n1' } }, 'waiting'],
   [{ isForeground: false }, 'waiting'],
 ])('until it is stuck, a request with %j names its phase, "%s", and has no clock', (changes, phase) => {
   const request = {
@@ -155,7 +155,7 @@ test.each([
       kind: 'lost',
       reportedAt: 2e6,
       supersededIn: 3,
-      obstacle: { kind: 'overwritten', member: 'n2' },
+      obstacle: { kind: 'overwritten', member: 'n2', index: 9 },
     }
     const request = { ...SENT, responseCount: 0, state, status } as ClientRequestView
     const context = { at: 3e6, t: createCatalogTranslator('picture', 'en') } as DrawInputs

@@ -8,7 +8,6 @@ import {
 import { formatRequestForDisplay, MAX_DISPLAYED_LENGTH } from '../../model/input/command-text.ts'
 import { STUCK_REQUEST_MICROS } from '../../model/activities/activity.ts'
 import type { ClientRequestView } from '../../model/frames/world.ts'
-import { findRequestObstacle } from '../../model/frames/request-obstacle.ts'
 import type { DrawInputs } from './draw-context.ts'
 import type { PictureTexts } from './input.ts'
 
@@ -85,23 +84,16 @@ export interface RequestReport {
 /** Describes one of the user's requests in free play, including what only an observer can know. */
 export function describeUserRequest(
   request: ClientRequestView,
-  context: Pick<DrawInputs, 'world' | 'hidesHints' | 'at' | 't'>,
+  context: Pick<DrawInputs, 'hidesHints' | 'at' | 't'>,
 ): RequestReport {
   const { state, what, to, status } = request
-  const { world, hidesHints, at, t } = context
+  const { hidesHints, at, t } = context
   const [full, brief] = [formatRequestState(request, at, t), formatRequestState(request, at, t, 'brief')]
   const atEnd = status?.kind === 'blocked' || status?.kind === 'lost' ? status.obstacle : null
-  const obstacle = atEnd ?? findRequestObstacle(request, world)
+  const obstacle = atEnd ?? request.obstacle ?? null
   const isBlocked = obstacle !== null && hidesHints !== true
-  // A broken connection means that the member was up at first.
-  const wentDown = state === 'lost' && obstacle?.kind === 'down' ? [t('wentDown', obstacle)] : []
   const reasons = isBlocked
-    ? [
-        ...wentDown,
-        ...(['obstacle', 'obstacleBrief'] as const).map((key) =>
-          t(key, { ...obstacle, isPast: state !== 'waiting' }),
-        ),
-      ]
+    ? (['obstacle', 'obstacleBrief'] as const).map((key) => t(key, { obstacle, isPast: state !== 'waiting' }))
     : []
   const plain = { results: [full, brief].map(capitalize), reasons, isAlert: isBlocked || hasFailed(request) }
   if (status?.kind === 'lost' && status.reportedAt !== null && hidesHints !== true) {
@@ -114,11 +106,9 @@ export function describeUserRequest(
     const causes =
       status.supersededIn !== null
         ? [t('neverCommits', { to })]
-        : obstacle?.kind === 'proposal-lost'
-          ? [t('lostInTransit', { to })]
-          : isBlocked && obstacle.kind !== 'overwritten'
-            ? reasons.map((reason) => t('lostBecause', { reason }))
-            : []
+        : isBlocked && obstacle.kind !== 'overwritten'
+          ? reasons.map((reason) => t('lostBecause', { reason }))
+          : []
     // The client is never told of the loss, so the result says only what it knows.
     return {
       results: (state === 'timeout' ? [t('timedOut')] : state === 'lost' ? [brief] : [full, brief]).map(
@@ -175,8 +165,9 @@ export function capitalize(text: string): string {
 }
 
 /** Returns how far a waiting request has got. That is known only for a foreground request. */
-function findPhase({ what, status, isForeground }: ClientRequestView) {
-  if (!isForeground || ['dropped', 'awaits-retry', 'lost'].includes(status?.kind ?? '')) return 'waiting'
+function findPhase({ what, status, isForeground, obstacle }: ClientRequestView) {
+  if (!isForeground || status?.kind === 'lost' || (obstacle !== undefined && status === undefined))
+    return 'waiting'
   if (status?.kind === 'replying') return 'replying'
   if (status?.kind === 'appended') return 'replicating'
   return what.verb === 'get' ? 'reading' : 'sending'

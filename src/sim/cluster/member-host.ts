@@ -18,6 +18,7 @@ import type {
   ServerTimerKind,
 } from '../../etcd/server/server-host.ts'
 import { responseHeaderFactory } from '../../etcd/server/rpc/header.ts'
+import { describeRefusal } from '../../etcd/server/rpc/refusal.ts'
 import { buildHashKvResponse } from '../../etcd/server/rpc/maintenance.ts'
 import type { ServerLogLine } from '../../etcd/server/server-log-line.ts'
 import type { ServerState } from '../../etcd/server/server-state.ts'
@@ -193,7 +194,10 @@ class MemberHost implements ServerHost {
     const work = this.cluster.requestWork
     this.cluster.requestWork = { ...work, responseBytes: work.responseBytes + countBytes(answer) }
     const client = findWaitingClient(this.cluster, request)
-    if (client !== null) sendClientMessage(this.cluster, this.member.name, client, request, answer)
+    const { name, server } = this.member
+    const refusal = answer.status === 'error' &&
+      server !== null && { refusal: describeRefusal(server, answer.error) }
+    if (client !== null) sendClientMessage(this.cluster, name, client, request, { ...answer, ...refusal })
   }
 
   setTimer(at: SimMicros, timer: ServerTimerKind): void {

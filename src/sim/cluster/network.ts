@@ -58,7 +58,7 @@ export function sendRaftMessage(
     arrivesAt,
     diesAt,
     why,
-    request: clientRequestNumber(from, m),
+    request: clientRequestNumber(cluster, m),
   }
   startFlight(cluster, sent, to.incarnation, { message: m, db, reply: null })
   if (why !== null) return
@@ -264,12 +264,14 @@ function confirmsRead({ type, context }: Message): boolean {
 }
 
 /** Returns the number of the client request behind a forwarded proposal or read, or 0. */
-function clientRequestNumber(from: SimMember, m: Message): number {
-  if (from.server === null) return 0
-  if (m.type === 'MsgReadIndex') return from.server.reads.current?.reads[0]?.request ?? 0
-  if (m.type !== 'MsgProp') return 0
+function clientRequestNumber(cluster: SimClusterState, m: Message): number {
+  if (m.type !== 'MsgProp' && m.type !== 'MsgReadIndex') return 0
+  // A message that is forwarded a second time keeps the ID of the member that has the request.
+  const server = cluster.memberById(m.from)?.server
+  if (server == null) return 0
+  if (m.type === 'MsgReadIndex') return server.reads.current?.reads[0]?.request ?? 0
   const [entry] = m.entries
-  const pending = from.server.pending.get(extractRequestId(entry?.data ?? null, entry?.type))
+  const pending = server.pending.get(extractRequestId(entry?.data ?? null, entry?.type))
   return pending?.kind === 'client' ? pending.request : 0
 }
 

@@ -12,6 +12,7 @@ import {
 } from '../../etcd/server/server.ts'
 import { renewOrExpireToken } from '../../etcd/server/rpc/auth.ts'
 import { RPC_ERRORS, hasServerTimeout, requestTimeoutError } from '../../etcd/server/rpc/errors.ts'
+import { findHeldRequest } from '../../etcd/server/rpc/request-wait.ts'
 import { errorResponse } from '../../etcd/server/server-host.ts'
 import { getDataDirs } from '../../model/recording/data-dirs.ts'
 import { serverRequestTimeout } from '../../model/recording/config.ts'
@@ -28,7 +29,7 @@ import {
   retryRequestAfterDisconnect,
   deferIfClientStalled,
 } from './clients/reconnect.ts'
-import { findClientRequest, isLeaseRequest } from './clients/request-outcomes.ts'
+import { findClientRequest, isLeaseRequest, upsertClientRequest } from './clients/request-outcomes.ts'
 import { pollGracefulStop } from './graceful-stop.ts'
 import type { SimTask } from './task.ts'
 import { crashWithTornWrite } from './torn-write.ts'
@@ -236,8 +237,9 @@ function startServerTimeout(cluster: SimClusterState, member: SimMember, request
 
 /** Fails a request whose timeout has expired on a running member. If it was already proposed, it may still be committed. */
 function expireServerTimeout(cluster: SimClusterState, member: SimMember, request: number): void {
-  const opened = findClientRequest(cluster, request)?.opened
-  if (opened?.state !== 'waiting') return
+  const open = findClientRequest(cluster, request)
+  if (open?.opened.state !== 'waiting') return
+  const { client, opened } = open
   if ([...cluster.flights.values()].some((one) => one.type === 'ClientReply' && one.request === request))
     return
   withMemberServer(cluster, member, (server, host) => {
@@ -246,6 +248,7 @@ function expireServerTimeout(cluster: SimClusterState, member: SimMember, reques
     // etcd's read loop limits the wait for a read index, but not for its apply. A keep-alive has its own timeout.
     if (server.reads.isConfirmed(request) && opened.what.verb !== 'lease-keep-alive') return
     const error = requestTimeoutError(server, opened, host)
+    upsertClientRequest(cluster, client, { ...opened, heldAtTimeout: findHeldRequest(server, request) })
     cancelRequest(server, request)
     host.respond(request, errorResponse(error))
   })

@@ -11,7 +11,7 @@ type Done = TraceEventOf<'client-done'>
 /** Builds the why-card for a client request that failed or got no response. */
 export function explainFailedRequest(event: Done, context: WhyCardInputs): WhyCardData {
   if (event.status === 'error' || event.status === 'unavailable')
-    return createWhyCard(event, 'an-error', [writtenAnyway(event, context), droppedFact(event, context)])
+    return createWhyCard(event, 'an-error', [writtenAnyway(event, context)])
   return createWhyCard(event, 'no-answer', [waitedFact(event, context), ...writeFacts(event, context)])
 }
 
@@ -27,12 +27,7 @@ export function explainWriteFate(
   context: WhyCardInputs,
 ): WhyCardData {
   const explainLoss = ({ request, why }: LostWrites): WhyCardData =>
-    createWhyCard(event, RULE_BY_LOSS[why], [
-      why === 'never-appended'
-        ? (droppedFact({ request }, context) ?? forwardedFact(request, context))
-        : null,
-      why === 'uncommitted' ? context.outcomeOf(request) : null,
-    ])
+    createWhyCard(event, RULE_BY_LOSS[why], [why === 'uncommitted' ? context.outcomeOf(request) : null])
   if (event.kind === 'write-lost') return explainLoss(event)
   if (event.kind === 'write-committed')
     return createWhyCard(event, 'no-answer', [context.outcomeOf(event.request)])
@@ -47,14 +42,6 @@ function writtenAnyway({ request }: Done, context: WhyCardInputs): ClusterStateC
   return outcome === null || outcome.revision === 0 ? null : outcome
 }
 
-/** Returns a fact about the member that dropped the write before it reached any log, if one did. */
-function droppedFact({ request }: Pick<Done, 'request'>, { past }: WhyCardInputs): ClusterStateClaim | null {
-  const event = findLastEvent(past, 'proposal-dropped', (one) => one.request === request)
-  return event === null
-    ? null
-    : { kind: 'dropped-write', request, member: event.member, why: event.why, to: event.to }
-}
-
 function waitedFact(
   { request, client, status, at }: Done,
   { past }: WhyCardInputs,
@@ -63,27 +50,6 @@ function waitedFact(
   if (status === 'lost') return null
   const sent = findLastEvent(past, 'client-sent', (event) => event.request === request)
   return sent === null ? null : { kind: 'waited', request, client, to: sent.to, micros: at - sent.at }
-}
-
-/** For a write that reached no log, returns whether its member forwarded it and whether that message was lost. */
-function forwardedFact(request: number, { past }: WhyCardInputs): ClusterStateClaim | null {
-  const last = findLastEvent(past, 'proposed', (one) => one.request === request)
-  if (last === null || last.outcome === 'appended') return null
-  const sent = findLastEvent(
-    past,
-    'sent',
-    (one) => one.type === 'MsgProp' && one.request === request,
-    last.id,
-  )
-  const lost =
-    sent !== null && findLastEvent(past, 'dropped', ({ msg }) => msg === sent.msg, sent.id) !== null
-  return {
-    kind: 'forwarded-write',
-    request,
-    member: last.member,
-    to: last.outcome === 'forwarded' ? last.lead : null,
-    lost,
-  }
 }
 
 /** Request verbs that never go through the Raft log. */
@@ -109,11 +75,7 @@ function writeFacts({ request, what }: Done, context: WhyCardInputs): readonly (
   const entry = context.entryOf(request)
   const outcome = context.outcomeOf(request)
   if (entry === null)
-    return [
-      { kind: 'write', request, status: 'nowhere', index: 0, term: 0, members: [] },
-      droppedFact({ request }, context) ?? forwardedFact(request, context),
-      outcome,
-    ]
+    return [{ kind: 'write', request, status: 'nowhere', index: 0, term: 0, members: [] }, outcome]
   const { index, term } = entry
   const isCommitted = findCommittedEntryRange(world.cluster.committed, index)?.term === term
   // The entry was committed and then lost to another leader, so the logs do not show which members still have its

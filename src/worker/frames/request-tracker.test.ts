@@ -2,8 +2,7 @@ import { expect, test } from 'vitest'
 
 import { hasObstacleHeld } from '../../../tests/support/captions/request-facts.ts'
 import { idToHex } from '../../base/id64.ts'
-import { findRequestObstacle } from '../../model/frames/request-obstacle.ts'
-import type { RequestObstacle } from '../../model/frames/world.ts'
+import type { RequestObstacle } from '../../model/frames/request-cause.ts'
 import type { Input, SimInputOfKind } from '../../model/input/input.ts'
 import { posAtEndOfInstant } from '../../model/position.ts'
 import { DEFAULT_RECORDING } from '../../model/recording/default-recordings.ts'
@@ -17,6 +16,7 @@ const PUT: SimInputOfKind<'client'> = {
   request: { verb: 'put', key: 'a', value: '1' },
   to: ['n1'],
 }
+const ISOLATE_N1: Input = { kind: 'partition', groups: [['n1'], ['n2', 'n3', 'n4', 'n5']] }
 const PAUSE_LEADER: Input = { kind: 'pause', member: 'n3' }
 
 /** Creates a run of the default cluster, with inputs by their milliseconds after `START`. */
@@ -36,7 +36,7 @@ function lookAt(run: SeekableRun, ms: number) {
     leader: world.cluster.leader,
     state: request.state,
     status: request.status,
-    obstacle: findRequestObstacle(request, world),
+    obstacle: request.obstacle,
   }
 }
 
@@ -92,7 +92,7 @@ test('a lease grant whose entry is overwritten and whose retry is dropped times 
     6900: isolate,
     7200: { kind: 'heal' },
   })
-  const obstacle = { kind: 'proposal-lost', member: 'n3' } as const
+  const obstacle = { kind: 'no-majority', member: 'n3', isOver: true } as const
   expect(lookAt(run, 10_100).status).toMatchObject({ obstacle })
   expect(hasHeld(run, obstacle)).toBe(true)
 })
@@ -115,7 +115,7 @@ test('a lease request that was forwarded to a paused leader waits for it, even a
     1: { ...PUT, request: { verb: 'lease-timetolive', id: '1', keys: false } },
   })
   const obstacle = { kind: 'peer-paused', member: 'n1', peer: 'n3' }
-  for (let ms = 1; ms < 5000; ms += 50) expect(lookAt(run, ms).obstacle, `at ${ms} ms`).toEqual(obstacle)
+  for (let ms = 30; ms < 5000; ms += 50) expect(lookAt(run, ms).obstacle, `at ${ms} ms`).toEqual(obstacle)
   const { leader, status } = lookAt(run, 5100)
   expect(leader).toMatch(/n[1245]/)
   expect(status).toEqual({ kind: 'blocked', obstacle })
@@ -127,7 +127,61 @@ test('a lost connection is put down to the crash, although the member is back', 
     25: { kind: 'crash', member: 'n1' },
     26: { kind: 'restart', member: 'n1' },
   })
-  expect(lookAt(run, 100).status).toMatchObject({ obstacle: { kind: 'down', member: 'n1' } })
+  expect(lookAt(run, 100).status).toMatchObject({ obstacle: { kind: 'connection-lost', member: 'n1' } })
+})
+
+test('a write that was forwarded to a dead leader keeps that cause when the quorum is lost later', () => {
+  const crash = (member: string): Input => ({ kind: 'crash', member })
+  const run = createRun({ 0: crash('n3'), 1: PUT, 3000: crash('n2'), 3001: crash('n4') })
+  const obstacle = { kind: 'proposal-lost', member: 'n1', peer: 'n3', why: 'down' }
+  for (const ms of [100, 2900, 4000]) expect(lookAt(run, ms).obstacle, `at ${ms} ms`).toEqual(obstacle)
+  expect(lookAt(run, 5100).status).toMatchObject({ obstacle })
+})
+
+test('a write that a partition has lost keeps that cause after the partition has healed', () => {
+  const run = createRun({ 0: ISOLATE_N1, 1: PUT, 1000: { kind: 'heal' } })
+  expect(lookAt(run, 500).obstacle).toEqual({ kind: 'no-majority', member: 'n1' })
+  expect(lookAt(run, 2000).obstacle).toEqual({ kind: 'no-majority', member: 'n1', isOver: true })
+  expect(lookAt(run, 5100).status).toMatchObject({ obstacle: { kind: 'no-majority' } })
+})
+
+test('a serializable read from a member that has restarted alone waits for its first quorum', () => {
+  const run = createRun({
+    0: ISOLATE_N1,
+    1: { kind: 'crash', member: 'n1' },
+    2: { kind: 'restart', member: 'n1' },
+    500: { ...PUT, request: { verb: 'get', key: 'a', serializable: true } },
+  })
+  expect(lookAt(run, 5600).status).toEqual({ kind: 'blocked', obstacle: { kind: 'startup', member: 'n1' } })
+})
+
+test.each([
+  ['n3', undefined],
+  ['n2', undefined],
+  ['n1', 'no-majority'],
+])('a lease request to %s needs the leader, but no majority', (to, kind) => {
+  const run = createRun({
+    0: { kind: 'partition', groups: [['n2', 'n3'], ['n1'], ['n4', 'n5']] },
+    1: { ...PUT, to: [to], request: { verb: 'lease-timetolive', id: '1', keys: false } },
+  })
+  expect(lookAt(run, 200)).toMatchObject({ state: kind === undefined ? 'ok' : 'waiting' })
+  expect(lookAt(run, 200).obstacle?.kind).toBe(kind)
+})
+
+test('a read whose ReadIndex request was dropped says so until it is sent again', () => {
+  const run = createRun({
+    0: { kind: 'drop-next', type: 'MsgReadIndex', from: 'n1', to: 'n3' },
+    1: { ...PUT, request: { verb: 'get', key: 'a', serializable: false } },
+  })
+  expect([lookAt(run, 200).obstacle?.kind, lookAt(run, 800).state]).toEqual(['read-index-lost', 'ok'])
+})
+
+test.each([
+  [2, 'delivery'],
+  [30, 'commit'],
+])('a write that times out after %i ms in a healthy cluster was waiting for its %s', (ms, kind) => {
+  const run = createRun({ 1: { ...PUT, to: ['n3'], timeoutMicros: 1000 * ms } })
+  expect(lookAt(run, ms + 2).status).toMatchObject({ obstacle: { kind } })
 })
 
 const SLOW_NETWORK = { kind: 'slow-network', member: 'n1' } as const

@@ -1,43 +1,39 @@
 import type { WriteOutcome } from '../../model/claims/claim.ts'
 import type { TraceEvent, TraceEventOf } from '../../model/events/trace.ts'
 import { findCommittedEntryRange } from '../../model/frames/entry-status.ts'
-import { findRequestObstacle } from '../../model/frames/request-obstacle.ts'
-import type {
-  ClientRequestView,
-  RequestObstacle,
-  RequestStatus,
-  RequestVerdict,
-  World,
-} from '../../model/frames/world.ts'
+import { findBlocker } from '../../model/frames/blocker.ts'
+import {
+  isHeldUp,
+  type RequestCause,
+  type RequestWait,
+  toObstacle,
+  WAIT_ENDS,
+} from '../../model/frames/request-cause.ts'
+import type { ClientRequestView, RequestStatus, RequestVerdict, World } from '../../model/frames/world.ts'
 import { isRemoteClientName } from '../../model/input/client-name.ts'
-import { isReadOnlyRequest, isStreamingRequest } from '../../model/input/client-request.ts'
+import { isMembershipRequest, isStreamingRequest } from '../../model/input/client-request.ts'
 import type { SimMicros } from '../../model/position.ts'
 import type { TermAndIndex } from '../../model/raft-state.ts'
 import type { SimRequest } from '../../sim/cluster/clients/client-state.ts'
 import { willRetryAfterTimeout } from '../../sim/cluster/clients/send-requests.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
+import { findWaitBlocker, locateRequest } from './request-cause.ts'
 import { CommitHistory } from './commit-history.ts'
 import { type AcknowledgedWrite, judgeRead, listWrites } from './judge-read.ts'
 
 /** How often a waiting request is looked at between inputs. A healthy one is done sooner. */
 const SAMPLE_MICROS: SimMicros = 250_000
-/** A request needs up to six messages in a row, which can use up its time if they take this long. */
-const SLOW_FLIGHT_MICROS: SimMicros = 500_000
-/** The messages that replicate a write or confirm a read. One of them may serve several requests. */
-const SHARED_MESSAGE_TYPES = new Set(['MsgApp', 'MsgAppResp', 'MsgSnap', 'MsgReadIndex', 'MsgReadIndexResp'])
-
-/** The status of a proposal that a leader has taken, unless an entry or a drop follows in the same step. */
-const IGNORED: RequestStatus = { kind: 'ignored' }
 
 /** What became known about a request at trace event `id`. It holds until the next fact of its kind. */
-type Fact = { readonly id: number } & (
-  | { readonly kind: 'transit'; readonly status: RequestStatus | undefined }
-  | { readonly kind: 'retried'; readonly at: SimMicros }
-  | { readonly kind: 'appended'; readonly entry: TermAndIndex }
-  | { readonly kind: 'waited'; readonly at: SimMicros; readonly obstacle: RequestObstacle | null }
-  | { readonly kind: 'slowed' }
-  | { readonly kind: 'judged'; readonly verdict: RequestVerdict }
-)
+type Fact = { readonly id: number } &
+  /** How far its proposal or its ReadIndex request has come toward the leader. */
+  (
+    | { readonly kind: 'transit'; readonly wait: RequestWait | null }
+    | { readonly kind: 'retried'; readonly at: SimMicros }
+    | { readonly kind: 'appended'; readonly entry: TermAndIndex }
+    | { readonly kind: 'waited'; readonly at: SimMicros; readonly cause: RequestCause }
+    | { readonly kind: 'judged'; readonly verdict: RequestVerdict; readonly cause?: RequestCause }
+  )
 
 /**
  * Keeps one record of each request, from a run's events in order, and derives its status at any point of the run.
@@ -60,60 +56,50 @@ export class RequestTracker {
     if (event.kind === 'appended') {
       for (const { index, term, asked } of event.entries)
         if (asked !== undefined) this.add(asked.request, { id, kind: 'appended', entry: { index, term } })
-    } else if (event.kind === 'proposal-dropped') {
-      this.add(event.request, { id, kind: 'transit', status: { kind: 'dropped', isProposal: true } })
-    } else if (event.kind === 'client-retry' && (event.why === 'timed-out' || event.why === 'no-leader')) {
+    } else if (event.kind === 'client-retry') {
       this.add(event.request, { id, kind: 'retried', at: event.at })
-      this.add(event.request, { id, kind: 'transit', status: undefined })
-    } else if (event.kind === 'proposed' && event.outcome === 'appended') {
-      this.add(event.request, { id, kind: 'transit', status: IGNORED })
-    } else if (event.kind === 'received' && event.type === 'MsgProp') {
-      const sent = sim.trace.get(event.sent)
-      if (
-        sent?.kind === 'sent' &&
-        sim.members.some(({ name, server }) => name === sent.to && server?.isLeader === true)
-      )
-        this.add(sent.request, { id, kind: 'transit', status: IGNORED })
-    } else if (event.kind === 'sent' && event.type === 'ClientRequest') {
-      // A member passes a lease request or a promotion on to the leader as it is.
-      if (sim.members.some(({ name }) => name === event.from))
-        this.add(event.request, {
-          id,
-          kind: 'transit',
-          status: { kind: 'forwarded', to: event.to, isProposal: false },
-        })
-    } else if (event.kind === 'sent' || event.kind === 'dropped') {
-      const sent = event.kind === 'sent' ? event : sim.trace.get(event.sent)
-      if (sent?.kind !== 'sent' || (sent.type !== 'MsgProp' && sent.type !== 'MsgReadIndex')) return
-      const isProposal = sent.type === 'MsgProp'
-      this.add(sent.request, {
-        id,
-        kind: 'transit',
-        status:
-          event === sent ? { kind: 'forwarded', to: sent.to, isProposal } : { kind: 'dropped', isProposal },
-      })
+      this.add(event.request, { id, kind: 'transit', wait: null })
+    } else {
+      const transit = traceTransit(event, sim)
+      if (transit !== null) this.add(transit.request, { id, kind: 'transit', wait: transit.wait })
     }
   }
 
-  /** Records what is in the way of the user's requests, and judges those that finish. `sim` and the world are those after the event's step. */
+  /** Records the causes of the user's requests, and judges those that finish. `sim` and the world are those after the event's step. */
   judge(event: TraceEvent, sim: Simulation, buildWorld: () => World): void {
     if (event.kind === 'client-done') this.finish(event, sim, buildWorld)
     const { id, at } = event
     const isTick = id > sim.trace.firstRetainedId && sim.trace.at(id - 1).at < at - (at % SAMPLE_MICROS)
     const isFault = event.kind === 'input' && event.input.kind !== 'client'
+    const isLoss = event.kind === 'dropped' && event.type === 'MsgProp'
     const sent = event.kind === 'client-sent' ? event.request : null
-    if (!isTick && !isFault && sent === null) return
+    if (!isTick && !isFault && !isLoss && sent === null) return
     const waiting = sim.clients
       .flatMap(({ name, requests }) => (isRemoteClientName(name) ? [] : requests))
       .filter((one) => one.state === 'waiting' && one.isForeground && !isStreamingRequest(one.what))
-      .filter(({ request }) => isTick || isFault || request === sent)
+      .filter(({ request }) => sent === null || isTick || request === sent)
     if (waiting.length === 0) return
     const world = buildWorld()
-    for (const opened of waiting) {
-      const { request } = opened
-      this.add(request, { id, kind: 'waited', at, obstacle: this.findObstacle(request, sim, world) })
-      if (hasSlowFlight(opened, sim)) this.add(request, { id, kind: 'slowed' })
+    for (const { request } of waiting) {
+      const cause = this.causeOf(request, sim, world)
+      if (cause !== null) this.add(request, { id, kind: 'waited', at, cause })
     }
+  }
+
+  /** Returns why a request waits in `sim`, or why it got no reply. Null if it has one, or if nothing is known of it. */
+  causeOf(request: number, sim: Simulation, world: World): RequestCause | null {
+    const judged = this.findLast('judged', request, sim.trace.length)
+    if (judged !== undefined) return judged.cause ?? null
+    const open = sim.findRequest(request)
+    if (open === null) return null
+    const { client, opened } = open
+    const traced = this.followProposal(opened, sim)
+    if (traced !== null && WAIT_ENDS[traced.kind] === 'never') return this.decide(traced, request, sim, world)
+    if (opened.state === 'lost')
+      return { wait: { kind: 'connection-lost', member: opened.to }, blocker: null }
+    if (opened.state === 'ok' || opened.state === 'error') return null
+    const wait = locateRequest(client, opened, traced, sim)
+    return wait && { wait, blocker: findWaitBlocker(wait, opened, sim, world) }
   }
 
   /** Discards event `id` and all later events. */
@@ -175,14 +161,17 @@ export class RequestTracker {
     const reportedAt = isForeground ? sim.writeLostAt(request) : null
     const supersededIn = outcome?.outcome === 'superseded' ? outcome.leaderTerm : null
     const obstacle = verdict?.kind === 'blocked' ? verdict.obstacle : null
-    const progress = isWaiting ? this.findProgress(request, sim) : undefined
+    const opened = isWaiting ? sim.findRequest(request)?.opened : undefined
+    const traced = opened === undefined ? null : this.followProposal(opened, sim)
     // An overwritten entry is not the end of a request whose client makes another attempt.
-    const isLastAttempt = !isWaiting || progress?.kind === 'appended' || progress?.kind === 'dropped'
+    const isLastAttempt = !isWaiting || (traced !== null && WAIT_ENDS[traced.kind] === 'never')
     if (reportedAt !== null || (supersededIn !== null && isLastAttempt))
       return { kind: 'lost', reportedAt, supersededIn, obstacle }
     if (!isWaiting)
       return outcome === null ? verdict : { kind: 'committed', revision: outcome.revision, obstacle }
-    return (replying ?? listReplyingRequests(sim)).has(request) ? { kind: 'replying' } : progress
+    if ((replying ?? listReplyingRequests(sim)).has(request)) return { kind: 'replying' }
+    const entry = traced?.kind === 'commit' || traced?.kind === 'apply' ? this.entryOf(request, until) : null
+    return entry === null ? undefined : { kind: 'appended', entry, isCommitted: traced?.kind === 'apply' }
   }
 
   /** Like `statusOf` for a request that has ended. A write counts as committed even before it is applied, and then has no revision yet. */
@@ -196,25 +185,47 @@ export class RequestTracker {
       : status
   }
 
-  /** Returns how far a request has got toward the leader's log, whether or not its client still waits. */
-  private findProgress(request: number, sim: Simulation): RequestStatus | undefined {
-    const until = sim.trace.length
+  /** Returns how far the trace has followed a request through Raft, whether or not its client still waits. */
+  private followProposal(opened: SimRequest, sim: Simulation): RequestWait | null {
+    const [{ request, to: member }, until] = [opened, sim.trace.length]
     const appended = this.findLast('appended', request, until)
     const retried = this.findLast('retried', request, until)
-    const transit = this.findLast('transit', request, until)?.status
     const outcome = this.outcomeOf(request, until)?.outcome
+    let wait = this.findLast('transit', request, until)?.wait ?? null
     // The entry of an earlier attempt counts for as long as it may commit.
-    const hasEntry = appended !== undefined && (outcome !== 'superseded' || appended.id > (retried?.id ?? -1))
-    if (hasEntry ? outcome === 'superseded' : transit?.kind === 'dropped') {
-      const opened = sim.clients
-        .flatMap(({ name, requests }) => (isRemoteClientName(name) ? [] : requests))
-        .find((one) => one.request === request)
-      if (opened !== undefined && willRetryAfterTimeout(opened, retried?.at ?? opened.sentAt, sim.config))
-        return { kind: 'awaits-retry' }
+    if (appended !== undefined && (outcome !== 'superseded' || appended.id > (retried?.id ?? -1))) {
+      const { index, term } = appended.entry
+      const isCommitted = findCommittedEntryRange(this.commits.viewAt(until), index)?.term === term
+      wait = {
+        kind: outcome === 'superseded' ? 'overwritten' : isCommitted ? 'apply' : 'commit',
+        member,
+        index,
+      }
     }
-    return hasEntry
-      ? { kind: 'appended', entry: appended.entry, isCommitted: outcome === 'committed' }
-      : transit
+    // A member that was about to forward it again has lost it in a crash.
+    if (wait?.kind === 'fsync' && sim.member(wait.member).server?.syncingReady == null)
+      wait = { kind: 'proposal-lost', member, peer: wait.member, why: 'down' }
+    const isLost = wait?.kind === 'overwritten' || wait?.kind === 'proposal-lost'
+    const isRetried =
+      isLost &&
+      !isRemoteClientName(sim.findRequest(request)?.client ?? '') &&
+      willRetryAfterTimeout(opened, retried?.at ?? opened.sentAt, sim.config)
+    return isRetried ? { kind: 'awaits-retry', member } : wait
+  }
+
+  /** Completes a final cause. If a member in a minority has lost a proposal on a cut link, that stays its blocker. */
+  private decide(wait: RequestWait, request: number, sim: Simulation, world: World): RequestCause {
+    if (wait.kind !== 'proposal-lost' || wait.why !== 'cut') return { wait, blocker: null }
+    const member = world.members.find(({ name, status }) => name === wait.member && status === 'running')
+    const now = member === undefined ? null : findBlocker(member, 'write', world)
+    const since = this.findLast('transit', request, sim.trace.length)?.id ?? 0
+    const first = this.listSamples(request).find(({ id }) => id >= since && id < sim.trace.length)
+    const blocker = first === undefined ? now : first.cause.blocker
+    const isCut = blocker !== null && ['no-majority', 'deaf'].includes(blocker.kind)
+    return {
+      wait,
+      blocker: isCut ? { ...blocker, ...(now?.kind !== blocker.kind && { isOver: true }) } : null,
+    }
   }
 
   private finish(event: TraceEventOf<'client-done'>, sim: Simulation, buildWorld: () => World): void {
@@ -226,45 +237,36 @@ export class RequestTracker {
       for (const write of listWrites(what, done?.response))
         this.acknowledged.push({ id, sentId: done?.id ?? 0, revision, write })
     if (done?.isForeground !== true || isRemoteClientName(client) || status === 'error') return
-    // A connection fails only if the process has exited, although it may be back by now. A write may be lost before that.
-    const isLost = !isReadOnlyRequest(what) && this.findProgress(request, sim)?.kind === 'dropped'
-    const obstacle: RequestObstacle | null =
-      status === 'timeout'
-        ? this.findTimeoutCause(done, sim, buildWorld())
-        : { kind: isLost ? 'proposal-lost' : 'down', member: done.to }
-    const verdict =
-      status === 'ok'
-        ? judgeRead(done, this.acknowledged, sim.config)
-        : obstacle && { kind: 'blocked' as const, obstacle }
-    if (verdict !== null) this.add(request, { id, kind: 'judged', verdict })
-  }
-
-  /** Returns why a request has just timed out: what has lost it, or else what was in its way for the longest. */
-  private findTimeoutCause(done: SimRequest, sim: Simulation, world: World): RequestObstacle | null {
-    const { request, to } = done
-    const last = this.findObstacle(request, sim, world)
-    if (last !== null && ['proposal-lost', 'overwritten', 'change-ignored'].includes(last.kind)) return last
-    const samples = this.records.get(request)?.filter((fact) => fact.kind === 'waited') ?? []
-    const totals = new Map<string, { readonly obstacle: RequestObstacle; readonly micros: SimMicros }>()
-    for (const [i, { at, obstacle }] of samples.entries()) {
-      if (obstacle === null) continue
-      const key = `${obstacle.kind} ${obstacle.member} ${obstacle.peer}`
-      const micros = (totals.get(key)?.micros ?? 0) + (samples[i + 1]?.at ?? sim.pos.at) - at
-      totals.set(key, { obstacle, micros })
+    if (status === 'ok') {
+      const verdict = judgeRead(done, this.acknowledged, sim.config)
+      return verdict === null ? undefined : this.add(request, { id, kind: 'judged', verdict })
     }
-    const longest = [...totals.values()].toSorted((a, b) => b.micros - a.micros)[0]?.obstacle
-    const isSlow = this.findLast('slowed', request, Infinity) !== undefined || hasSlowFlight(done, sim)
-    return longest ?? last ?? (isSlow ? { kind: 'slow-network', member: to } : null)
+    const last = this.causeOf(request, sim, buildWorld())
+    const isFinal = last !== null && WAIT_ENDS[last.wait.kind] === 'never'
+    const cause = isFinal ? last : (this.findLongestCause(request, event.at) ?? last)
+    if (cause !== null)
+      this.add(request, {
+        id,
+        kind: 'judged',
+        verdict: { kind: 'blocked', obstacle: toObstacle(cause) },
+        cause,
+      })
   }
 
-  /** Returns what is in the way of a request, or would be if its client were still waiting. */
-  private findObstacle(request: number, sim: Simulation, world: World): RequestObstacle | null {
-    const found = world.clients.flatMap(({ requests }) => requests).find((one) => one.request === request)
-    if (found === undefined) return null
-    const progress = this.findProgress(request, sim)
-    // A write that reached no log is lost only because its client has given up.
-    const status = progress?.kind === 'appended' && found.status?.kind === 'lost' ? found.status : progress
-    return findRequestObstacle({ ...found, state: 'waiting', status }, world)
+  /** Returns what has held a request up for the longest time before `end`, or null if nothing has. */
+  private findLongestCause(request: number, end: SimMicros): RequestCause | null {
+    const samples = this.listSamples(request)
+    const totals = new Map<string, { readonly cause: RequestCause; readonly micros: SimMicros }>()
+    for (const [i, { at, cause }] of samples.entries()) {
+      if (!isHeldUp(cause)) continue
+      const key = JSON.stringify(toObstacle(cause))
+      totals.set(key, { cause, micros: (totals.get(key)?.micros ?? 0) + (samples[i + 1]?.at ?? end) - at })
+    }
+    return [...totals.values()].toSorted((a, b) => b.micros - a.micros)[0]?.cause ?? null
+  }
+
+  private listSamples(request: number) {
+    return this.records.get(request)?.filter((fact) => fact.kind === 'waited') ?? []
   }
 
   private findLast<K extends Fact['kind']>(kind: K, request: number, until: number) {
@@ -294,12 +296,35 @@ export function listReplyingRequests(sim: Simulation): ReadonlySet<number> {
   return replying
 }
 
-/** Returns whether a slow message is in flight that carries a request, or may replicate or confirm it. */
-function hasSlowFlight({ request, sentAt }: SimRequest, sim: Simulation): boolean {
-  return [...sim.flights.values()].some(
-    (one) =>
-      one.arrivesAt - one.sentAt > SLOW_FLIGHT_MICROS &&
-      (one.request === request ||
-        (one.sentAt >= sentAt && (SHARED_MESSAGE_TYPES.has(one.type) || one.sent.reads))),
-  )
+/** Returns where an event leaves a request's proposal or ReadIndex request, or null if it concerns neither. */
+function traceTransit(
+  event: TraceEvent,
+  sim: Simulation,
+): { readonly request: number; readonly wait: RequestWait | null } | null {
+  const isAboutMessage = event.kind === 'sent' || event.kind === 'received' || event.kind === 'dropped'
+  const isTransit = isAboutMessage
+    ? event.type === 'MsgProp' || event.type === 'MsgReadIndex'
+    : event.kind === 'proposal-dropped' || event.kind === 'proposed'
+  if (!isTransit) return null
+  const source = 'sent' in event ? sim.trace.get(event.sent) : event
+  const opened =
+    source !== undefined && 'request' in source ? sim.findRequest(source.request)?.opened : undefined
+  if (opened === undefined) return null
+  const { request, to: member, what } = opened
+  const at = (wait: RequestWait | null) => ({ request, wait })
+  // A leader's entry or drop follows in the same step, unless it ignores a membership change.
+  const taken = at(isMembershipRequest(what) ? { kind: 'change-ignored', member } : null)
+  if (event.kind === 'proposed') return event.outcome === 'appended' ? taken : at(null)
+  if (event.kind === 'proposal-dropped')
+    return at({ kind: 'proposal-lost', member, peer: event.member, why: event.why })
+  if (!isAboutMessage) return null
+  const peer = event.to
+  if (event.type === 'MsgReadIndex')
+    return at(event.kind === 'dropped' ? { kind: 'read-index-lost', member } : null)
+  if (event.kind === 'sent') return at({ kind: 'forward', member: event.from, peer })
+  if (event.kind === 'dropped') return at({ kind: 'proposal-lost', member: event.from, peer, why: event.why })
+  const { id, server } = sim.member(peer)
+  if (server?.membership.isRemoved(sim.member(member).id) === true)
+    return at({ kind: 'proposal-lost', member, peer: member, why: 'removed' })
+  return server?.nodeLead === id ? taken : at({ kind: 'fsync', member: peer })
 }

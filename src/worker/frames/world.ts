@@ -12,6 +12,7 @@ import type {
   InvariantViolationView,
   World,
 } from '../../model/frames/world.ts'
+import { isHeldUp, toObstacle } from '../../model/frames/request-cause.ts'
 import { USER_CLIENT_NAME } from '../../model/input/client-name.ts'
 import type { Name } from '../../model/name.ts'
 import type { PickedRequest } from '../run/picked-request.ts'
@@ -57,22 +58,20 @@ export function buildWorldFromSim(
       : reuseIfEqual(known, buildMemberView(sim, member))
   })
   const { violations, picked } = known
-  const clients = clientsOf(sim).map((client, i) =>
-    reuseIfEqual(
-      before?.clients[i],
-      withStatuses(projectClient(picked?.narrow(client) ?? client, sim), sim, known),
-    ),
-  )
-  const world: World = {
+  const projected: World = {
     members: sameElements(before?.members, members),
     links: reuseIfEqual(before?.links, projectLinks(sim)),
-    clients: sameElements(before?.clients, clients),
+    clients: clientsOf(sim).map((client) => projectClient(picked?.narrow(client) ?? client, sim)),
     cluster: reuseIfEqual(before?.cluster, {
       ...projectCluster(sim, members, known),
       ...(picked && { picked: picked.view }),
     }),
     violations,
   }
+  const clients = projected.clients.map((client, i) =>
+    reuseIfEqual(before?.clients[i], withStatuses(client, sim, known, projected)),
+  )
+  const world = { ...projected, clients: sameElements(before?.clients, clients) }
   const isSame = (part: keyof World): boolean => world[part] === before?.[part]
   return before !== undefined && WORLD_PARTS.every(isSame) ? before : world
 }
@@ -138,12 +137,15 @@ function projectClient(client: Simulation['clients'][number], { members }: Simul
 }
 
 /** Adds what the client cannot know. */
-function withStatuses(client: ClientView, sim: Simulation, analysis: RunAnalysis): ClientView {
+function withStatuses(client: ClientView, sim: Simulation, analysis: RunAnalysis, world: World): ClientView {
   const isWaiting = client.requests.some(({ state, isForeground }) => state === 'waiting' && isForeground)
   const replying = isWaiting ? listReplyingRequests(sim) : undefined
   const requests = client.requests.map((one): ClientRequestView => {
     const status = analysis.requests.statusOf(one, sim, replying)
-    return status === undefined ? one : { ...one, status }
+    const cause =
+      one.state === 'waiting' && one.isForeground ? analysis.requests.causeOf(one.request, sim, world) : null
+    const obstacle = cause !== null && isHeldUp(cause) && { obstacle: toObstacle(cause) }
+    return status === undefined && !obstacle ? one : { ...one, ...(status && { status }), ...obstacle }
   })
   return requests.every((one, i) => one === client.requests[i]) ? client : { ...client, requests }
 }

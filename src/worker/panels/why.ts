@@ -1,3 +1,5 @@
+import type { RequestFailure } from '../../model/frames/request-cause.ts'
+import type { World } from '../../model/frames/world.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
 import type { PanelResponseOf } from '../../model/panels/panel.ts'
 import type { WhyCardData, WhyCardQuery } from '../../model/claims/why-card.ts'
@@ -24,7 +26,7 @@ export function buildWhyCardResponse(
   { run }: RunWithPosition,
   sim: Simulation,
   query: WhyCardQuery,
-): Pick<PanelResponseOf<WhyCardQuery>, 'card' | 'code' | 'world'> {
+): Pick<PanelResponseOf<WhyCardQuery>, 'card' | 'code' | 'world' | 'failure'> {
   const { trace } = sim
   const event = 'event' in query ? (trace.get(query.event) ?? null) : null
   const subject = event === null ? null : findEventToExplain(event, trace)
@@ -32,7 +34,29 @@ export function buildWhyCardResponse(
     return buildWhyCardResponse({ run, at: sim.pos }, run.simAt(subject), { about: 'why', event: subject.id })
   const context = buildWhyCardInputs(run, sim)
   const card = buildWhyCard(query, subject && abridgeEvent(subject), context)
-  return { card, code: card === null ? null : findDecidingSourceLine(card, context), world: context.world }
+  const code = card === null ? null : findDecidingSourceLine(card, context)
+  return {
+    card,
+    code,
+    world: context.world,
+    failure: subject && findFailure(subject, run, sim, context.world),
+  }
+}
+
+/** Returns the recorded cause of the one request that an event is about, if it has no successful reply. */
+function findFailure(
+  event: TraceEvent,
+  run: SeekableRun,
+  sim: Simulation,
+  world: World,
+): RequestFailure | null {
+  const isOfRequest = ['client-sent', 'client-done', 'write-lost', 'write-committed'].includes(event.kind)
+  const about = event.kind === 'outage-ended' ? event.lost : isOfRequest && 'request' in event ? event : null
+  if (about === null) return null
+  const opened = sim.findRequest(about.request)?.opened
+  if (opened?.refusal != null) return { refusal: opened.refusal }
+  const cause = run.history.requests.causeOf(about.request, sim, world)
+  return cause && { cause, hasEnded: opened?.state !== 'waiting' }
 }
 
 /** Gathers the context from which why-cards are explained, at the simulation's current position. */

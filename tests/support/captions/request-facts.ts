@@ -3,7 +3,8 @@
  * It also checks the cause of each failed request. A request's `status` is never among its evidence.
  */
 import type { TraceEvent, TraceEventOf } from '../../../src/model/events/trace.ts'
-import type { MemberView, RequestObstacle } from '../../../src/model/frames/world.ts'
+import type { RequestObstacle } from '../../../src/model/frames/request-cause.ts'
+import type { MemberView } from '../../../src/model/frames/world.ts'
 import type { SimInputOfKind } from '../../../src/model/input/input.ts'
 import type { TermAndIndex } from '../../../src/model/raft-state.ts'
 import type { CaptionFacts } from '../../../src/web/ui/captions/frame-caption.ts'
@@ -204,6 +205,17 @@ class ReplayedState {
   isDropped = false
   isRetried = false
   hasReachedLeader = false
+  hasArrived = false
+  isAnswered = false
+  /** Whether the member was down at some time since the client turned to it. */
+  hasFoundDown = false
+  isClientStalled = false
+  /** The members that have answered any client since they started. */
+  readonly hasReplied = new Set<string>()
+  /** The member of each defragmentation that has no reply yet, by request. */
+  readonly defrags = new Map<number, string>()
+  private client = ''
+  private delivery = -1
   /** The entry's term, or null while no leader has appended it. */
   term: number | null = null
   /** The latest term in which a leader has committed. */
@@ -225,6 +237,7 @@ class ReplayedState {
     const member = 'member' in event ? this.members.get(event.member ?? '') : undefined
     this.observeVoters(event)
     this.observeFlights(event)
+    this.observeClients(event)
     switch (event.kind) {
       case 'started':
         return void this.members.set(event.member, { status: 'running', leads: false, lead: null })
@@ -289,8 +302,32 @@ class ReplayedState {
     )
   }
 
+  isVoter(name: string): boolean {
+    return this.configs.at(-1)!.voters.includes(name)
+  }
+
   hasSlowFlight(): boolean {
     return [...this.flightMicros.values()].some((micros) => micros > SLOW_FLIGHT_MICROS)
+  }
+
+  private observeClients(event: TraceEvent): void {
+    if (this.to !== '' && this.statusOf(this.to) === 'down') this.hasFoundDown = true
+    if (event.kind === 'started') this.hasReplied.delete(event.member)
+    if (event.kind === 'client-sent' && event.request === this.request) this.client = event.client
+    if (event.kind === 'client-sent' && event.what.verb === 'defragment')
+      this.defrags.set(event.request, event.to)
+    if (event.kind === 'input' && event.input.kind === 'stall' && event.input.client === this.client)
+      this.isClientStalled = event.input.stalled
+    if (event.kind === 'received' && event.msg === this.delivery) this.hasArrived = true
+    if (event.kind !== 'sent') return
+    if (event.type === 'ClientReply') {
+      this.hasReplied.add(event.from)
+      this.defrags.delete(event.request)
+    }
+    if (event.request !== this.request) return
+    if (event.type === 'ClientReply') this.isAnswered = true
+    if (event.type === 'ClientRequest' && event.from === this.client)
+      [this.delivery, this.hasArrived, this.isAnswered] = [event.msg, false, false]
   }
 
   private observeVoters(event: TraceEvent): void {
@@ -338,8 +375,7 @@ class ReplayedState {
       this.term = event.entries.find(({ asked }) => asked?.request === this.request)?.term ?? this.term
     if (!('request' in event) || event.request !== this.request) return
     if (event.kind === 'client-sent' || event.kind === 'client-retry') this.to = event.to ?? this.to
-    if (event.kind === 'client-retry' && (event.why === 'timed-out' || event.why === 'no-leader'))
-      [this.isDropped, this.isRetried] = [false, true]
+    if (event.kind === 'client-retry') [this.isDropped, this.isRetried] = [false, true]
     if (event.kind === 'sent' && event.type === 'ClientRequest' && this.members.has(event.from))
       this.relayedTo = event.to
     if (event.kind === 'proposed') this.hasReachedLeader = event.outcome === 'appended'
@@ -351,7 +387,10 @@ class ReplayedState {
 
 /** What the words of each obstacle claim. */
 const OBSTACLE_CLAIMS: Readonly<
-  Record<RequestObstacle['kind'], (state: ReplayedState, obstacle: RequestObstacle) => boolean>
+  Record<
+    RequestObstacle['kind'],
+    (state: ReplayedState, obstacle: { member: string; peer?: string }) => boolean
+  >
 > = {
   down: (state) => state.statusOf(state.to) === 'down',
   paused: (state) => state.statusOf(state.to) === 'paused',
@@ -378,6 +417,30 @@ const OBSTACLE_CLAIMS: Readonly<
     state.listLeaders().includes(peer) && !state.hasCommitted.has(peer),
   'slow-network': (state) => state.hasSlowFlight(),
   'message-loss': ({ isLossy }) => isLossy,
+  'client-stalled': ({ isClientStalled }) => isClientStalled,
+  connection: ({ hasFoundDown }) => hasFoundDown,
+  'connection-lost': (state) => state.statusOf(state.to) === 'down',
+  startup: (state) => !state.hasReplied.has(state.to),
+  defrag: (state, { member }) => [...state.defrags.values()].includes(member),
+  learner: (state) => !state.isVoter(state.to),
+  delivery: ({ hasArrived }) => !hasArrived,
+  reply: ({ isAnswered }) => isAnswered,
+  forward: ({ forward, relayedTo }, { peer }) => [forward?.to, relayedTo].includes(peer),
+  commit: ({ term }) => term !== null,
+  'credentials-dropped': ({ relayedTo }) => relayedTo !== undefined,
+  apply: isInServer,
+  fsync: isInServer,
+  leader: isInServer,
+  'read-index': isInServer,
+  alarm: isInServer,
+  lease: isInServer,
+  compaction: isInServer,
+  transfer: isInServer,
+}
+
+/** The trace does not show in which queue a member holds a request, only that it has it. */
+function isInServer({ hasArrived, isAnswered }: ReplayedState): boolean {
+  return hasArrived && !isAnswered
 }
 
 /** Returns whether the request's member follows, or is, a running leader that reaches it and a majority. */
@@ -393,6 +456,9 @@ const FATES: readonly RequestObstacle['kind'][] = [
   'awaits-retry',
   'change-ignored',
   'read-index-lost',
+  'slow-network',
+  'connection',
+  'defrag',
 ]
 
 /** Returns whether the history so far bears out what a waiting request's obstacle says of its message. */
@@ -414,7 +480,7 @@ export function hasObstacleHeld(
   history: readonly TraceEvent[],
 ): boolean {
   const state = new ReplayedState(request)
-  const isOfPeer = obstacle.kind === 'stuck-leader' || obstacle.kind === 'slow-disk'
+  const isOfPeer = ['stuck-leader', 'slow-disk', 'proposal-lost'].includes(obstacle.kind)
   for (const [i, event] of history.entries()) {
     state.observe(event)
     const isEnd = event.kind === 'client-done' && event.request === request

@@ -2,7 +2,8 @@
 import type { ClusterCondition } from '../../../src/model/frames/cluster-condition.ts'
 import type { DiskCondition } from '../../../src/model/frames/disk-faults.ts'
 import { isNetworkLinkUp, reachableVoters } from '../../../src/model/frames/reachability.ts'
-import type { ClientRequestView, RequestObstacle, World } from '../../../src/model/frames/world.ts'
+import type { RequestObstacle } from '../../../src/model/frames/request-cause.ts'
+import type { ClientRequestView, World } from '../../../src/model/frames/world.ts'
 import type { StateFacts } from '../../../src/web/ui/captions/state-caption.ts'
 import {
   areLinked,
@@ -49,12 +50,12 @@ export function isStateTrue(facts: StateFacts, world: World): boolean {
 }
 
 /** Checks why a request waits. `request-facts.ts` checks what has become of its messages and its entry. */
-function isInTheWay(
-  { kind, member: name, peer }: RequestObstacle,
-  { to, what }: ClientRequestView,
-  world: World,
-): boolean {
+function isInTheWay(obstacle: RequestObstacle, { to, what }: ClientRequestView, world: World): boolean {
+  const { kind, member: name } = obstacle
+  const peer = 'peer' in obstacle ? obstacle.peer : undefined
   const [member, leaders] = [findMember(world, name), listLeaders(world)]
+  // The world does not show a lost message, or a fault that is over.
+  if (kind === 'proposal-lost' || 'isOver' in obstacle) return true
   if (kind === 'stuck-leader') return is(member, 'leader') && !leadsMajority(member, world)
   if (kind === 'slow-disk') return member.disk.fsyncMicros > 10_000 || member.disk.sync !== null
   if (name !== to) return false
@@ -83,14 +84,24 @@ function isInTheWay(
       )
     case 'change-ignored':
       return what.verb.startsWith('member-')
-    case 'proposal-lost':
+    case 'startup':
+      return member.isStarting === true
+    case 'credentials-dropped':
+      return what.verb === 'member-promote' && world.cluster.isAuthEnabled === true
+    case 'learner':
+      return member.isLearner
+    case 'client-stalled':
+      return world.clients.some(({ stalled }) => stalled)
+    case 'connection':
+    case 'defrag':
     case 'awaits-retry':
     case 'read-index-lost':
     case 'overwritten':
+    case 'slow-network':
       // The world does not show these.
       return true
-    case 'slow-network':
-      // Only a timeout has this cause.
+    default:
+      // A request that is merely under way has no obstacle.
       return false
   }
 }

@@ -41,13 +41,6 @@ export interface ClaimCheckEvidence {
   commitAtReadStart(request: number): number
   /** Returns the entry that a leader has created for a client's request so far, or null. */
   entryOf(request: number): TermAndIndex | null
-  /** Returns the last event in which a member dropped a client's write proposal. */
-  droppedBy(request: number): TraceEventOf<'proposal-dropped'> | undefined
-  /**
-   * Returns the last member that received a client's write without appending it, where it forwarded it, and whether
-   * that message was lost.
-   */
-  lastForward(request: number): ForwardedWrite | undefined
   /** Returns the leader of a term, or null for a term before the run. */
   leaderOf(term: number): Name | null
   /** Returns whether two leaders of the same term each created an entry at this index. */
@@ -81,14 +74,6 @@ export interface ClaimCheckEvidence {
    * still count it.
    */
   wasRemoved(member: Name): boolean
-}
-
-interface ForwardedWrite {
-  readonly member: Name
-  readonly to: Name | null
-  readonly lost: boolean
-  /** ID of the message that carries the proposal. */
-  readonly msg?: number
 }
 
 export interface LeaderTerm {
@@ -141,8 +126,6 @@ export class ClaimEvidenceRecorder implements ClaimCheckEvidence {
   private readonly senders = new Map<Name, Name>()
   private readonly lost = new Map<string, LeaderTerm>()
   private readonly deadlines = new Map<number, SimMicros>()
-  private readonly dropped = new Map<number, TraceEventOf<'proposal-dropped'>>()
-  private readonly passed = new Map<number, ForwardedWrite>()
   private readonly removed = new Set<Id64>()
   private readonly leaderStates = new Map<Name, RaftStatus>()
   private readonly timerStarts = new Map<Name, SimMicros>()
@@ -236,14 +219,6 @@ export class ClaimEvidenceRecorder implements ClaimCheckEvidence {
     return this.writes.get(request) ?? null
   }
 
-  droppedBy(request: number): TraceEventOf<'proposal-dropped'> | undefined {
-    return this.dropped.get(request)
-  }
-
-  lastForward(request: number): ForwardedWrite | undefined {
-    return this.passed.get(request)
-  }
-
   leaderOf(term: number): Name | null {
     return this.leaders.get(term)?.at(-1) ?? null
   }
@@ -280,25 +255,9 @@ export class ClaimEvidenceRecorder implements ClaimCheckEvidence {
     this.committed.truncateFrom(index)
   }
 
-  private followWrite(event: TraceEvent): void {
-    if (event.kind === 'proposed') {
-      const { request, member, outcome, lead } = event
-      if (outcome === 'appended') this.passed.delete(request)
-      else this.passed.set(request, { member, to: outcome === 'forwarded' ? lead : null, lost: false })
-    }
-    if ((event.kind !== 'sent' && event.kind !== 'dropped') || event.type !== 'MsgProp') return
-    for (const [request, was] of this.passed) {
-      if (event.kind === 'sent' && event.request === request)
-        this.passed.set(request, { ...was, msg: event.msg, lost: false })
-      if (event.kind === 'dropped' && event.msg === was.msg) this.passed.set(request, { ...was, lost: true })
-    }
-  }
-
   private remember(event: TraceEvent): void {
-    this.followWrite(event)
     if (event.kind === 'committed' && event.leads) this.everCommitted = Math.max(this.everCommitted, event.to)
     if (event.kind === 'client-sent') this.requests.set(event.request, event)
-    if (event.kind === 'proposal-dropped') this.dropped.set(event.request, event)
     if (event.kind === 'read-index' && event.stage === 'asked')
       this.reads.set(event.request, this.committed.lastIndex)
     if (event.kind === 'role' && event.to === 'leader')

@@ -86,10 +86,6 @@ export const stateClaimCheckers: StateCheckers = {
   replaced: ({ member, by, term }, { sim }) =>
     staleLeaders(sim).includes(member) && sim.leader()?.name === by && raftStatusOf(sim, by)?.term === term,
   'clock-skew': ({ member, percent }, { sim }) => sim.member(member).clock.percent === percent,
-  'forwarded-write': ({ request, member, to, lost }, seen) => {
-    const was = seen.lastForward(request)
-    return was?.member === member && was.to === to && was.lost === lost
-  },
   write: ({ request, status, index, term, members }, seen) => {
     const { sim, committed } = seen
     const isCommitted = committed.term(index) === term && index > 0
@@ -100,10 +96,6 @@ export const stateClaimCheckers: StateCheckers = {
     const isOwn = entry === null ? index === 0 : entry.index === index && entry.term === term
     const now = isCommitted ? 'committed' : has.length > 0 ? 'uncommitted' : 'nowhere'
     return isOwn && now === status && has.join() === members.join()
-  },
-  'dropped-write': ({ request, member, why, to }, seen) => {
-    const was = seen.droppedBy(request)
-    return was?.member === member && was.why === why && was.to === to
   },
   /** A claim about the future, verified against what the run has committed at its end. */
   'write-outcome': (claim, { end }) => verifyWriteOutcome(claim, end),

@@ -3,6 +3,7 @@ import type { SimMicros } from '../../../model/position.ts'
 import type { ServerState } from '../server-state.ts'
 import { responseHeaderFactory } from '../rpc/header.ts'
 import { DEFRAG_LOG_LINES } from '../server-log.ts'
+import { RPC_ERRORS } from '../rpc/errors.ts'
 import { errorResponse, okResponse, type ServerHost, type ServerRequest } from '../server-host.ts'
 import type { BackendStateToCommit } from './backend-changes.ts'
 import { DB_PATH } from './backend.ts'
@@ -16,7 +17,7 @@ export function beginDefrag(server: ServerState, request: number, host: ServerHo
   host.log(DEFRAG_LOG_LINES.begun)
   if (server.disk.full) {
     // etcd uses a random suffix for the temporary file.
-    const error = `write ${DB_PATH}.tmp.${request}: no space left on device`
+    const error = `write ${DB_PATH}.tmp.${request}: ${RPC_ERRORS.diskFull}`
     host.respond(request, errorResponse(`rpc error: code = Unknown desc = ${error}`))
     // DIFF(etcd): real etcd panics only when it next accesses its db.
     if (server.options.etcd.has('panics-after-failed-defrag')) server.exitFatally(FAILED_DEFRAG_PANIC, host)

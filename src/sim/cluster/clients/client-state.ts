@@ -1,4 +1,6 @@
 import type { ApiResponse } from '../../../etcd/pb/rpcpb.ts'
+import type { HeldRequest } from '../../../etcd/server/rpc/request-wait.ts'
+import type { Refusal } from '../../../model/frames/request-cause.ts'
 import type { ClientRequest } from '../../../model/input/client-request.ts'
 import type { Name } from '../../../model/name.ts'
 import type { SimMicros } from '../../../model/position.ts'
@@ -37,6 +39,10 @@ export interface SimRequest extends ReplyFacts {
   readonly response: ApiResponse | null
   /** Error message from the server or the client, or null. */
   readonly error: string | null
+  /** Why a member has answered with `error`. */
+  readonly refusal?: Refusal | null | undefined
+  /** Where its member held it when the client or the member last gave up on it, or null if nowhere. */
+  readonly heldAtTimeout?: HeldRequest | null
   /** Responses received so far on a stream: their count and the most recent ones. */
   readonly received: StreamResponses
   /** Revision at which a reopened watch resumes; 0 means the next revision. */

@@ -1,12 +1,12 @@
 import type { ApiResponse, StatusResponse } from '../../../etcd/pb/rpcpb.ts'
-import { mvccErrorMessage, RPC_ERRORS } from '../../../etcd/server/rpc/errors.ts'
+import { RPC_ERRORS } from '../../../etcd/server/rpc/errors.ts'
 import { ID_NONE } from '../../../base/id64.ts'
 import type { ReplyFacts, ReplyFailure, ReplyFinding } from '../../../model/events/reply.ts'
 import { type ClientRequest, readsOneValue } from '../../../model/input/client-request.ts'
 
 const FAILURE_BY_ERROR = new Map<string, ReplyFailure>([
   [RPC_ERRORS.compacted, 'compacted'],
-  [mvccErrorMessage('ErrFutureRev'), 'future-revision'],
+  [RPC_ERRORS.futureRevision, 'future-revision'],
   [RPC_ERRORS.noSpace, 'no-space'],
 ])
 

@@ -7,6 +7,7 @@ import type { TraceEventOf } from '../../../model/events/trace.ts'
 import { getReleaseBehavior, type ReleaseBehavior } from '../../../model/releases/releases.ts'
 import type { SimMicros } from '../../../model/position.ts'
 import { RPC_ERRORS, unproposedTimeoutError } from '../../../etcd/server/rpc/errors.ts'
+import { findHeldRequest } from '../../../etcd/server/rpc/request-wait.ts'
 import { cancelRequest } from '../../../etcd/server/server.ts'
 import { createSimClient, NO_STREAM_RESPONSES, type SimRequest } from './client-state.ts'
 import type { SimClusterState } from '../cluster-state.ts'
@@ -110,13 +111,18 @@ export function receiveClientReply(cluster: SimClusterState, flight: SimFlight):
   if (answer.status === 'error') {
     const isUnproposed = answer.error === unproposedTimeoutError(etcd)
     const isTimeout = isUnproposed || answer.error.startsWith(RPC_ERRORS.timeout)
-    return endClientRequest(cluster, client, opened, {
-      status: isTimeout ? 'timeout' : 'error',
-      error: answer.error,
-      response: null,
-      revision: 0,
-      ...(isTimeout ? { failure: 'server-timeout' } : classifyError(answer.error)),
-    })
+    return endClientRequest(
+      cluster,
+      client,
+      { ...opened, refusal: answer.refusal },
+      {
+        status: isTimeout ? 'timeout' : 'error',
+        error: answer.error,
+        response: null,
+        revision: 0,
+        ...(isTimeout ? { failure: 'server-timeout' } : classifyError(answer.error)),
+      },
+    )
   }
   const { response, revision } = answer
   endClientRequest(cluster, client, opened, {
@@ -145,15 +151,22 @@ export function timeOutRequest(cluster: SimClusterState, request: number): void 
   if (open?.opened.state !== 'waiting') return
   const { accepted, to, sentAt, deadline } = open.opened
   const attemptsExhausted = deadline - sentAt === retryLimit(cluster)
-  endClientRequest(cluster, open.client, open.opened, {
-    status: accepted ? 'timeout' : 'unavailable',
-    response: null,
-    error: attemptsExhausted
-      ? unproposedTimeoutError(getReleaseBehavior(cluster.config.release))
-      : DEADLINE_TEXT,
-    revision: 0,
-    ...(accepted && attemptsExhausted && { failure: 'server-timeout' }),
-  })
+  const { server } = cluster.member(to)
+  const heldAtTimeout = server && findHeldRequest(server, request)
+  endClientRequest(
+    cluster,
+    open.client,
+    { ...open.opened, heldAtTimeout },
+    {
+      status: accepted ? 'timeout' : 'unavailable',
+      response: null,
+      error: attemptsExhausted
+        ? unproposedTimeoutError(getReleaseBehavior(cluster.config.release))
+        : DEADLINE_TEXT,
+      revision: 0,
+      ...(accepted && attemptsExhausted && { failure: 'server-timeout' }),
+    },
+  )
   withMemberServer(cluster, cluster.member(to), (server) => cancelRequest(server, request))
 }
 

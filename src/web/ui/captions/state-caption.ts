@@ -4,13 +4,12 @@ import { asCaptionData, type RichTextPart } from '../../../i18n/text-part.ts'
 import { getLanguagePack } from '../../../i18n/translator.ts'
 import { type ClusterCondition, findClusterCondition } from '../../../model/frames/cluster-condition.ts'
 import { findDiskCondition } from '../../../model/frames/disk-faults.ts'
-import { findRequestObstacle } from '../../../model/frames/request-obstacle.ts'
+import type { RequestObstacle } from '../../../model/frames/request-cause.ts'
 import { reachesMajority } from '../../../model/frames/reachability.ts'
 import { matchIndexOf, memberVoterSets } from '../../../model/frames/voter-sets.ts'
 import {
   type ClientRequestView,
   type MemberView,
-  type RequestObstacle,
   termAtIndex,
   type World,
   findLossTime,
@@ -38,6 +37,17 @@ export type CaptionSubject =
 export interface CaptionView extends Pick<UiViewState, 'stage'> {
   /** Set to leave out the quorum, how many more crashes the cluster survives and why a request waits, which may be the answer to an exercise. */
   readonly hidesHints?: boolean
+}
+
+/** The obstacles that a request cannot get past while they last. */
+const OUTLOOKS: Readonly<Partial<Record<RequestObstacle['kind'], 'unanswered' | 'doomed'>>> = {
+  'no-majority': 'doomed',
+  overwritten: 'doomed',
+  'proposal-lost': 'doomed',
+  'change-ignored': 'doomed',
+  'leader-unreachable': 'unanswered',
+  'leader-unheard': 'unanswered',
+  deaf: 'unanswered',
 }
 
 type RequestNoun = 'read' | 'write' | 'request'
@@ -110,10 +120,10 @@ export function findState(
   const first = sent.find((one) => isOwn(one) && one.state === 'waiting') ?? sent.find(isOwn)
   const ranked = [...(first ? [first] : []), ...sent.filter((one) => !isOwn(one)).toReversed()]
   for (const [age, request] of ranked.entries()) {
-    const obstacle = findRequestObstacle(request, world)
+    const { obstacle } = request
     const isEarlier = age > 0 && !isOwn(request)
     // A loss has a caption of its own, and leaves nothing to wait for.
-    if (obstacle === null || hidesHints || findLossTime(request) !== null) continue
+    if (obstacle === undefined || hidesHints || findLossTime(request) !== null) continue
     const action = nameRequest(request, world)
     const facts = { kind: 'request', request: request.request, obstacle, action, isEarlier } as const
     return { subject: isEarlier || ownRequests?.length === 0 ? 'outage' : 'request', facts }
@@ -155,7 +165,7 @@ export function formatState(
   const { states } = getLanguagePack(lang)
   switch (facts.kind) {
     case 'request':
-      return states.request(asCaptionData({ ...facts, ...facts.obstacle }))
+      return states.request({ ...facts, outlook: OUTLOOKS[facts.obstacle.kind] ?? 'open' })
     case 'underWay':
       return states.underWay(asCaptionData(facts.action))
     case 'openedDown':

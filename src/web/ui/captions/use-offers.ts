@@ -20,7 +20,7 @@ import { canBringBack } from '../../../model/frames/disk-faults.ts'
 import { findCompactedNeed, findLogLag, isLeftBehind } from '../../../model/frames/log-lag.ts'
 import { MAX_COMPACTING_WRITES } from '../../../model/steps/plan.ts'
 import { isRemovedMember } from '../../../model/frames/world.ts'
-import { findRequestObstacle } from '../../../model/frames/request-obstacle.ts'
+import { findBlocker } from '../../../model/frames/blocker.ts'
 import { USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
 import { isCutOffFrom, summarizeCluster } from '../../../model/frames/cluster-status.ts'
 import { createPowerInput, isNetworkFaulty } from '../../session/fault-inputs.ts'
@@ -110,17 +110,16 @@ function selectBlockedRead({ moment }: AppState) {
   const last = moment?.world.clients.find(({ name }) => name === USER_CLIENT_NAME)?.requests.at(-1)
   if (moment === null || last?.what.verb !== 'get' || last.what.serializable || last.state === 'ok')
     return null
-  const obstacle = findRequestObstacle(
-    last.state === 'waiting' ? last : { ...last, state: 'waiting', status: undefined },
-    moment.world,
-  )
-  if (obstacle === null || obstacle.kind === 'down' || obstacle.kind === 'paused') return null
-  const { members, cluster } = moment.world
+  const { world } = moment
+  const member = world.members.find(({ name, status }) => name === last.to && status === 'running')
   if (
-    cluster.isAuthEnabled === true ||
-    members.some(({ name, isStarting }) => name === last.to && isStarting)
+    member === undefined ||
+    member.isStarting === true ||
+    member.isLearner ||
+    world.cluster.isAuthEnabled === true
   )
     return null
+  if ((last.obstacle ?? findBlocker(member, 'read', world)) === null) return null
   return { request: last.request, what: last.what, to: last.to }
 }
 

@@ -1,24 +1,22 @@
 /** The words of a why-card. A milestone without a card of its own gets a general one, which cites no rule. */
 import type { Lang } from '../../../base/lang.ts'
 import { formatCompletedUserAction, formatEventCaption } from '../../../i18n/captions.ts'
-import { formatWhyCard } from '../../../i18n/format-why-card.ts'
-import { asCaptionData, plainTextParts, type RichTextPart } from '../../../i18n/text-part.ts'
+import { formatRequestFailure, formatWhyCard } from '../../../i18n/format-why-card.ts'
+import { plainTextParts, type RichTextPart } from '../../../i18n/text-part.ts'
 import { createCatalogTranslator, getLanguagePack } from '../../../i18n/translator.ts'
 import type { WhyCardData, WhyCardQuery } from '../../../model/claims/why-card.ts'
 import type { TraceEventOf } from '../../../model/events/trace.ts'
 import { findClusterCondition } from '../../../model/frames/cluster-condition.ts'
 import { reachableVoters } from '../../../model/frames/reachability.ts'
-import { findRequestObstacle } from '../../../model/frames/request-obstacle.ts'
+import type { RequestFailure } from '../../../model/frames/request-cause.ts'
 import { memberVoterSets } from '../../../model/frames/voter-sets.ts'
 import type { World } from '../../../model/frames/world.ts'
-import { USER_CLIENT_NAME } from '../../../model/input/client-name.ts'
-import { isStreamingRequest } from '../../../model/input/client-request.ts'
 import type { Name } from '../../../model/name.ts'
 import { type Pos, posAtEndOfInstant, type SimMicros } from '../../../model/position.ts'
 import { createView } from '../../../model/view.ts'
 import { type Captioned, explainMilestone } from '../captions/milestone-caption.ts'
 import { splitCaption, toHeadline } from '../captions/split-caption.ts'
-import { type CaptionView, formatState, nameRequest } from '../captions/state-caption.ts'
+import { type CaptionView, formatState } from '../captions/state-caption.ts'
 import type { WhyCardSubject } from '../shared/why-context.tsx'
 
 type Parts = readonly RichTextPart[]
@@ -32,6 +30,7 @@ export interface WhyText {
 export interface WhyAnswer {
   readonly card: WhyCardData | null
   readonly world: World | null
+  readonly failure?: RequestFailure | null
 }
 
 /**
@@ -58,24 +57,23 @@ export function buildWhyQuery(
 /** Returns a card's title and text. Null only for an entry or a follower's progress that no longer exists. */
 export function describeWhy(
   subject: WhyCardSubject,
-  { card, world }: WhyAnswer,
+  { card, world, failure }: WhyAnswer,
   hidesHints: boolean,
   lang: Lang,
 ): WhyText | null {
   const own = card && formatWhyCard(card, lang)
   if (subject.kind !== 'event') return own
-  const { event, name, summary } = subject
+  const { event, name } = subject
   if (event.kind === 'sent') return describeCatchUp(event.from, event.to, [], lang)
   if (event.kind === 'progress' && name === 'caught-up')
     return describeCatchUp(event.member, event.peer, own?.text ?? [], lang)
-  if (own === null)
-    return describeMilestone(subject, world, { stage: createView('cluster'), hidesHints }, lang)
-  // Only the milestone knows what has kept a response from coming.
-  const facts = summary?.kind === 'readDone' ? summary.verdict : summary
-  if (facts?.kind !== 'blocked' || hidesHints) return own
-  // The card of a loss says this itself.
-  if (event.kind === 'write-lost' && facts.obstacle.kind === 'proposal-lost') return own
-  return { ...own, text: [...own.text, ...getLanguagePack(lang).summaries.blocked(asCaptionData(facts))] }
+  const why = own ?? describeMilestone(subject, world, { stage: createView('cluster'), hidesHints }, lang)
+  // Why a request has failed may be the answer to an exercise.
+  if (failure == null || hidesHints) return why
+  return {
+    ...why,
+    text: joinSentences([...(own === null ? [] : [own.text]), formatRequestFailure(failure, lang)], lang),
+  }
 }
 
 function describeCatchUp(leader: Name, name: Name, progress: Parts, lang: Lang): WhyText {
@@ -98,9 +96,6 @@ function describeMilestone(
     explainMilestone(milestone, view, lang) ??
     (event.kind === 'input' ? formatCompletedUserAction(event.input, lang) : [])
   const title = toHeadline(parts)
-  const obstacle =
-    event.kind === 'client-sent' && world !== null ? describeObstacle(event, world, view, lang) : []
-  if (obstacle.length > 0) return { title, text: joinSentences([obstacle], lang) }
   // A consequence says what follows from a fault, and the event's own caption how.
   const mechanism =
     summary?.kind === 'consequence' && (event.kind === 'crashed' || event.kind === 'paused')
@@ -130,22 +125,6 @@ function describeCampaign(
     title: plainTextParts(t('notElected', { name })),
     text: joinSentences([t('noMajority'), reason].map(plainTextParts), lang),
   }
-}
-
-/** Says why a request has no response. Empty if it has one, or is not the reader's. */
-function describeObstacle(
-  { client, request }: TraceEventOf<'client-sent'>,
-  world: World,
-  view: CaptionView,
-  lang: Lang,
-): Parts {
-  const shown = world.clients.flatMap(({ requests }) => requests).find((one) => one.request === request)
-  if (shown?.state !== 'waiting' || client !== USER_CLIENT_NAME || isStreamingRequest(shown.what)) return []
-  const action = nameRequest(shown, world)
-  const obstacle = view.hidesHints === true ? null : findRequestObstacle(shown, world)
-  return obstacle === null
-    ? formatState({ kind: 'underWay', request, action }, view, lang)
-    : formatState({ kind: 'request', request, obstacle, action, isEarlier: false }, view, lang)
 }
 
 function describeCluster(world: World, view: CaptionView, lang: Lang): Parts {
