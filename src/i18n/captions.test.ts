@@ -407,7 +407,7 @@ const EVENTS: readonly TraceEventData[] = [
     index: 20,
     term: 4,
     allowedBy,
-    detail: 'entry 20 is missing',
+    damage: { kind: 'entry-missing', member: 'n4', leaderTerm: 5, index: 20, term: 4 },
   })),
 ]
 

@@ -15,6 +15,7 @@ import type { MilestoneSummary } from '../model/activities/summary.ts'
 import type { StepCaption, StepCaptionFacts } from '../model/steps/captions.ts'
 import type { SafetyRule } from '../model/recording/config.ts'
 import type { PlayedStory } from '../story/story.ts'
+import type { InvariantName } from '../model/invariants.ts'
 
 /** Returns the caption of a trace event in the given language, or null if the event has none. */
 export function formatEventCaption(event: TraceEvent, lang: Lang): readonly RichTextPart[] | null {
@@ -95,4 +96,13 @@ const MIN_READING_MS = 1500
 export function readingMs(text: string): number {
   const han = text.match(/\p{Script=Han}/gu)?.length ?? 0
   return Math.max(MIN_READING_MS, han * MS_PER_HAN_CHARACTER + (text.length - han) * MS_PER_LETTER)
+}
+
+/** Returns a violation's two short texts, in the order in which they are shown: the damage, and then the invariant. */
+export function summarizeViolation(
+  invariant: InvariantName,
+  lang: Lang,
+): readonly [harm: string, violated: string] {
+  const { invariants, formatViolated } = getLanguagePack(lang)
+  return [invariants[invariant].harm, formatViolated(invariants[invariant].demand)]
 }

@@ -30,6 +30,7 @@ import type {
   SummaryTexts,
 } from './text-part.ts'
 import type { LocaleConventions, PhraseFormatters } from './phrases.ts'
+import type { InvariantTexts } from './violations.ts'
 
 export type StartupCatalogs = typeof guide &
   typeof picture &
@@ -70,6 +71,9 @@ export interface StartupTexts extends CatalogsNamed<keyof StartupCatalogs> {
   readonly phrases: PhraseFormatters
   /** Captions for trace events. Those for `input` events are in `inputs`. */
   readonly captions: { readonly [K in Exclude<CaptionedEventKind, 'input'>]: EventCaptionTemplate<K> }
+  readonly invariants: InvariantTexts
+  /** Says that the invariant with this demand is violated. It follows the damage. */
+  readonly formatViolated: (demand: string) => string
   /** Captions for the steps of planned actions. */
   readonly steps: StepCaptionTable
   readonly inputs: UserActionTextsByKind

@@ -3,14 +3,17 @@ import type { ClusterConfig } from '../model/recording/config.ts'
 import { formatClusterSetting } from '../model/recording/settings.ts'
 import { ETCD_BUGS, bugsInRelease } from '../model/releases/bugs.ts'
 import type { SideBySideRun, ComparedValuePair, RunDifference, ClientOutput } from '../story/comparison.ts'
-import { getTranslator, getLanguagePack } from './translator.ts'
+import { summarizeViolation } from './captions.ts'
+import { getLanguagePack } from './translator.ts'
 
 /** Heading and outcome text for one of two side-by-side runs. */
 export interface RunPaneSummary {
   /** Heading of the run, such as `etcd 3.6.8` or `With the rule`. */
   readonly name: string
+  /** What happens on this side. */
   readonly note: string
-  readonly hasViolation: boolean
+  /** The damage and the invariant of the run's first violation, if it has one. */
+  readonly violation: string | null
   /**
    * Outcomes that differ between the runs. Both list the same subjects (`c3 get tickets`), each with its own result
    * (`8`).
@@ -30,15 +33,23 @@ export function summarizeSideBySideRuns(
   lang: Lang,
 ): ComparedValuePair<RunPaneSummary> {
   const configs = [baseConfig, beside.recording.config] as const
-  const isFixed = beside.violated[0] && !beside.violated[1] && lacksBugsOf(configs[1], baseConfig)
+  const isFixed =
+    beside.violated[0] !== null && beside.violated[1] === null && lacksBugsOf(configs[1], baseConfig)
   const summarize = (side: 0 | 1): RunPaneSummary => {
     const [config, other] = side === 0 ? configs : [configs[1], configs[0]]
     const t = getLanguagePack(lang).sideBySide
-    const rules = config.rulesOff.map((rule) => getTranslator(lang)(`rules.${rule}`)).join(' · ')
+    const { rules, withoutRule } = getLanguagePack(lang)
+    const notes = [
+      ...config.rulesOff
+        .filter((rule) => side === 0 || !other.rulesOff.includes(rule))
+        .map((rule) => withoutRule[rule]),
+      ...other.rulesOff.filter((rule) => !config.rulesOff.includes(rule)).map((rule) => rules[rule]),
+    ]
+    const violated = beside.violated[side]
     return {
       name: beside.keys.map((key) => formatRunName(key, config, other, lang)).join(', '),
-      note: (isFixed ? [t.hasBug, t.hasFix] : [rules, t.same])[side] ?? '',
-      hasViolation: beside.violated[side],
+      note: (isFixed ? [t.hasBug, t.hasFix][side] : notes.join(' · ') || ['', t.same][side]) ?? '',
+      violation: violated && summarizeViolation(violated, lang).join(' · '),
       rows: beside.differences.slice(0, MAX_ROWS).map((one) => formatDifference(one, side, lang)),
     }
   }

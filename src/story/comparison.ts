@@ -1,6 +1,7 @@
 import type { ReplyStatus } from '../model/events/clients.ts'
 import type { Name } from '../model/name.ts'
 import type { Recording } from '../model/recording/recording.ts'
+import type { InvariantName } from '../model/invariants.ts'
 
 /** A pair of values: one from the story's main run and one from its comparison run. */
 export type ComparedValuePair<T> = readonly [own: T, beside: T]
@@ -12,8 +13,8 @@ export interface SideBySideRun {
   readonly keys: readonly string[]
   /** The resulting differences so far, most significant first. */
   readonly differences: readonly RunDifference[]
-  /** Whether each run has violated an invariant so far. */
-  readonly violated: ComparedValuePair<boolean>
+  /** The first invariant that each run has violated so far, if any. */
+  readonly violated: ComparedValuePair<InvariantName | null>
 }
 
 export type RunDifference =

@@ -1,10 +1,11 @@
 import { readFileSync } from 'node:fs'
+import { within } from '@testing-library/dom'
 import { expect, test } from 'vitest'
 
 import { encodeRecording } from '../../src/model/recording/recording-link.ts'
 import type { Recording } from '../../src/model/recording/recording.ts'
 import { openPage } from '../support/page/open-page.ts'
-import { clickButton, getNarration, readStatuses } from '../support/page/user-actions.ts'
+import { clickButton, getNarration, pressOn, readStatuses } from '../support/page/user-actions.ts'
 import { playStoryOrThrow } from '../support/play-story.ts'
 
 test('Figure 8 with its safety rule off: the invariant violation is shown, explained and rewound to its cause', async () => {
@@ -13,7 +14,7 @@ test('Figure 8 with its safety rule off: the invariant violation is shown, expla
   })
   await page.runUntil(() => getNarration(page).textContent.includes('Invariant violated'))
   expect(getNarration(page)).toHaveTextContent(
-    'n3 leads term 5 without entry 9 of term 2, which was committed',
+    /n3 leads term 5 without entry 9, which was committed\.\s*Invariant violated: every later leader must/,
   )
   expect(getNarration(page)).toHaveTextContent('This run disables the rule')
   await clickButton(page, 'Rewind to the cause')
@@ -40,6 +41,40 @@ test('etcd’s issue 22442 is named at the restart and at the violation, with a 
   expect(getNarration(page)).toHaveTextContent(/Invariant violated.*#22442/)
   await clickButton(page, 'See how this bug works')
   expect(page.api.link()).toContain('scene=bug-truncated-entries-return')
+})
+
+test.each([
+  ['a desktop', {}],
+  ['a phone', { width: 390, height: 844 }],
+])('on %s, the tick beside the invariants opens their list, and Escape closes it', async (_, size) => {
+  const page = await openPage('#motion=reduced&panel=console', size)
+  const opener = page.getByRole('button', { name: '16 invariants' })
+  await pressOn(page, opener, '{Enter}')
+  const list = within(page.getByRole('dialog', { name: 'Invariants' }))
+  expect(list.getAllByRole('img', { name: 'Holds' })).toHaveLength(16)
+  expect(list.getAllByRole('listitem')[0]).toHaveTextContent(
+    'Election Safety a term must have at most one leader',
+  )
+  await page.user.keyboard('{Escape}')
+  expect(page.queryByRole('dialog')).toBeNull()
+  expect(opener).toHaveFocus()
+})
+
+test('the row, Why?, the status and the list of invariants name the damage, and then the invariant', async () => {
+  const page = await openPage(`#t=3.4s&speed=1&play=1&r=${encodeRecording(figure8())}`, {
+    reducedMotion: true,
+  })
+  await page.runUntil(() => getNarration(page).textContent.includes('Invariant violated'))
+  const inFull =
+    /n3 leads term 5 without entry 9 ?, which was committed.*Invariant violated: every later leader must/
+  const inBrief = /A leader lacked a committed entry Leader Completeness.* violated/
+  await clickButton(page, inFull)
+  await clickButton(page, /^Why\? Explain/)
+  expect(page.getByRole('article')).toHaveTextContent(inFull)
+  expect(readStatuses(page)).toMatch(inBrief)
+  await clickButton(page, /^Details/)
+  await clickButton(page, inBrief)
+  expect(within(page.getByRole('dialog')).getAllByRole('listitem')[0]).toHaveTextContent(inBrief)
 })
 
 /**

@@ -301,6 +301,6 @@ etcdctl member update $n2 --peer-urls=http://127.0.0.1:22380 ${N1}
 wait 1s
 etcdctl member remove $n1 ${N1}
 wait 1s`).violations
-  expect(broken('3.6.11')).toContain('n1 died: panic: removed all voters')
+  expect(broken('3.6.11')).toContain('n1 exits with a fatal error. It logs “panic: removed all voters”.')
   expect(broken('3.6.12')).toEqual([])
 })

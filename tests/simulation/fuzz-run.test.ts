@@ -14,10 +14,10 @@ const options = { micros: 6_000_000, config: null, rulesOff: [] }
 
 /** Returns a run's violations, each with a minimal lab script that reproduces it with the same seed. */
 function describeViolations({ seed, violations, recording }: FuzzOutcome): readonly object[] {
-  return violations.map(({ invariant, detail, at }) => ({
+  return violations.map(({ invariant, damage, at }) => ({
     seed,
     invariant,
-    detail,
+    damage,
     script: shrinkFailureToLabScript(recording, invariant, at)?.script,
   }))
 }

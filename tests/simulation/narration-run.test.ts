@@ -5,9 +5,6 @@ import { createSession } from '../../src/web/session/create-session.ts'
 import type { Session } from '../../src/web/session/session.ts'
 import { defaultClusterConfig } from '../../src/model/recording/config.ts'
 import { RECORDING_VERSION, type Recording } from '../../src/model/recording/recording.ts'
-import { INVARIANT_CHECKERS } from '../../src/sim/cluster/checkers/index.ts'
-import { INVARIANT_DESCRIPTIONS as EN_INVARIANTS } from '../../src/i18n/en/cluster-captions.ts'
-import { INVARIANT_DESCRIPTIONS as ZH_INVARIANTS } from '../../src/i18n/zh/cluster-captions.ts'
 import { computeCaption } from '../../src/web/ui/captions/use-caption.ts'
 import { samplePlayback } from '../support/playback-samples.ts'
 import { spawnInProcessWorker } from '../support/in-process-worker.ts'
@@ -173,9 +170,4 @@ test('while there is no leader, no caption claims that writes are being proposed
   expect(
     kinds.filter((kind) => !['crashed', 'quiet', 'campaign', 'vote', 'election'].includes(kind)),
   ).toEqual([])
-})
-
-test('every checked invariant has a description in both languages', () => {
-  for (const { name } of INVARIANT_CHECKERS)
-    for (const descriptions of [EN_INVARIANTS, ZH_INVARIANTS]) expect(descriptions).toHaveProperty([name])
 })

@@ -71,7 +71,7 @@ async function findStall({ session, playUntil }: SessionDriver): Promise<string 
     summarizeCluster(worldOf(session)).leader !== null ||
     REASONS.includes(findClusterCondition(worldOf(session)).state) ||
     // Playback stops there. Only a disabled rule, a lying disk or a known bug is a reason.
-    /^Invariant violated(?!.*This is unexpected)/s.test(computeCaption(session, 'en').text)
+    /Invariant violated(?!.*This is unexpected)/s.test(computeCaption(session, 'en').text)
   const waitFor = async (isDone: () => boolean, ms: number): Promise<boolean> => {
     let frames = 0
     await playUntil(() => isDone() || frames++ * FRAME_MS >= ms)

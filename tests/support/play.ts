@@ -8,6 +8,7 @@ import { InvariantCheckerSet } from '../../src/sim/cluster/checkers/checker-set.
 import { INVARIANT_CHECKERS } from '../../src/sim/cluster/checkers/index.ts'
 import { Simulation } from '../../src/sim/cluster/simulation.ts'
 import { LabScriptRunner, type LabLineResult } from '../../src/sim/script/lab-runner.ts'
+import { describeDamage } from './describe-damage.ts'
 
 export interface LabScriptTestResult {
   readonly sim: Simulation
@@ -37,8 +38,8 @@ export function playLabScript(script: string, seed = 1, members = 3): LabScriptT
   const runner = new LabScriptRunner(sim, () => {
     const events = sim.trace.since(seen)
     seen = sim.trace.length
-    for (const { invariant, detail, allowedBy } of checkers.observe(events, sim)) {
-      violations.push(detail)
+    for (const { invariant, damage, allowedBy } of checkers.observe(events, sim)) {
+      violations.push(describeDamage({ damage }))
       causes.push(allowedBy)
       rules.add(invariant)
     }

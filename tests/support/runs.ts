@@ -14,6 +14,7 @@ import type { SimMember } from '../../src/sim/cluster/member.ts'
 import { Simulation } from '../../src/sim/cluster/simulation.ts'
 import { DEFAULT_RECORDING } from '../../src/model/recording/default-recordings.ts'
 import { WORKLOAD_CLIENT_NAME } from '../../src/model/input/client-name.ts'
+import { describeDamage } from './describe-damage.ts'
 
 /** Creates a simulated cluster for tests, with the default config plus `changes`. */
 
@@ -143,7 +144,7 @@ export function feedEventsToChecker(
   sim: Simulation,
   events: Parameters<InvariantChecker['observe']>[0],
 ): readonly string[] {
-  return checker.observe(events, sim).map(({ detail }) => detail)
+  return checker.observe(events, sim).map(describeDamage)
 }
 
 /**

@@ -16,12 +16,10 @@ import {
   type BrandedCaptionString,
   entryTextPart,
   type BrandedCaptionData,
-  type EventCaptionTemplate,
   formatClientCommand,
   unpaddedFileName,
 } from '../text-part.ts'
 import {
-  formatList,
   clientPart,
   clientPossessive,
   pluralize,
@@ -32,8 +30,6 @@ import {
   formatReplyFinding,
   readValueParts,
 } from './phrases.ts'
-import { rules } from './shell.ts'
-import type { ViolationCause } from '../../model/events/run-events.ts'
 import { classifyFatalError } from '../../model/events/processes.ts'
 import type { LostWrites, WriteGroup } from '../../model/events/clients.ts'
 import { humanBytes } from '../../base/text.ts'
@@ -306,42 +302,10 @@ export const processCaptions = {
   resumed: (e) => p`${b`${memberTextPart(e.member)} resumes.`} It handles the messages that queued up.`,
 } satisfies EventCaptionTable
 
-export const violationCaption: EventCaptionTemplate<'violation'> = (e) =>
-  p`${b`Invariant violated: ${INVARIANT_DESCRIPTIONS[e.invariant] ?? e.invariant}.`} Here, ${e.detail}. ${describeCause(e.allowedBy)}`
-
-function describeCause(cause: BrandedCaptionData<ViolationCause>): readonly RichTextPart[] {
-  if (cause.kind === 'rules')
-    return p`This run disables ${pluralize(cause.rules.length, 'the rule', 'the rules')} ${formatList(cause.rules.map((rule) => `“${rules[rule]}”`))}.`
-  if (cause.kind === 'bug') return p`The cause is a real bug of this etcd release, #${cause.issue}.`
-  return cause.kind === 'disk'
-    ? p`A member’s disk has lied, or its files were changed or replaced.`
-    : p`This is unexpected: please report it to etcdscope, with the link from Share.`
-}
-
 /** Describes a restart that has brought back `count` truncated entries. */
 export function describeResurrection(
   member: BrandedCaptionData<string>,
   count: BrandedCaptionData<number>,
 ): readonly RichTextPart[] {
   return p`${b`An etcd bug brings back ${count} truncated ${pluralize(count, 'entry', 'entries')} as ${memberTextPart(member)} restarts.`} Its WAL replay misses a truncation before the snapshot (issue #22442).`
-}
-
-/** Plain-language description of each invariant, keyed by the name of its checker. */
-export const INVARIANT_DESCRIPTIONS: Readonly<Record<string, string>> = {
-  'election-safety': 'a term has at most one leader',
-  'leader-append-only': 'a leader never truncates its own log',
-  'log-matching': 'if two logs share an entry, all earlier entries match',
-  'leader-completeness': 'every committed entry is in the log of every later leader',
-  'state-machine-safety': 'all members apply the same entry at the same index',
-  'durability-of-acknowledged-writes': 'an acknowledged write is never lost',
-  linearizability: 'no response is older than one returned before the request was sent',
-  'revision-monotonicity': 'revisions only increase',
-  'members-agree': 'members at the same revision hold the same data',
-  'watch-delivery': 'a watch delivers every change once, in order, and nothing older',
-  'lease-ttl': 'a lease that is renewed in time does not expire',
-  'prompt-commit': 'an entry stored on a majority is committed promptly',
-  'check-quorum': 'a leader without a majority steps down',
-  'pre-vote': 'no member starts a term while a majority hears a leader',
-  'strict-reconfig-check': 'no membership change costs the cluster its majority',
-  'no-fatal-exit': 'no process exits as long as its disk keeps what was written',
 }

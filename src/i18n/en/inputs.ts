@@ -14,7 +14,7 @@ import {
 } from '../text-part.ts'
 import { findIsolatedMember, type SimInputOfKind } from '../../model/input/input.ts'
 import { DISK_FAULTS } from './disk-fault-captions.ts'
-import { formatLocalizedDuration, memberListParts, clientPart } from './phrases.ts'
+import { formatLocalizedDuration, clientPart } from './phrases.ts'
 import { USER_CLIENT_NAME } from '../../model/input/client-name.ts'
 import type { Name } from '../../model/name.ts'
 
@@ -77,6 +77,14 @@ export const raftInputTexts = {
   },
 } satisfies Partial<UserActionTextsByKind>
 
+function formatNextMessage({
+  type,
+  from,
+  to,
+}: BrandedCaptionData<Omit<SimInputOfKind<'drop-next'>, 'kind'>>) {
+  return p`the next ${type} from ${memberTextPart(from)} to ${memberTextPart(to)}`
+}
+
 export const networkInputTexts = {
   partition: {
     done: ({ groups }) => {
@@ -99,22 +107,21 @@ export const networkInputTexts = {
     done: () => p`a message dropped`,
   },
   'drop-next': {
-    done: (i) => p`will drop the next ${i.type}: ${memberListParts([i.from, i.to])}`,
+    done: (i) => p`${formatNextMessage(i)} will be dropped`,
   },
   duplicate: {
     done: () => p`a message duplicated`,
     caption: () => p`${b`A message arrives twice`}. The receiver must handle the duplicate safely.`,
   },
   'duplicate-next': {
-    done: (i) => p`will duplicate the next ${i.type}: ${memberListParts([i.from, i.to])}`,
+    done: (i) => p`${formatNextMessage(i)} will arrive twice`,
   },
   delay: {
     done: (i) => p`a message delayed ${formatLocalizedDuration(i.micros)}`,
     caption: (i) => p`${b`A message is delayed`} by ${formatLocalizedDuration(i.micros)}.`,
   },
   'delay-next': {
-    done: (i) =>
-      p`will delay the next ${i.type} by ${formatLocalizedDuration(i.micros)}: ${memberListParts([i.from, i.to])}`,
+    done: (i) => p`${formatNextMessage(i)} will be delayed by ${formatLocalizedDuration(i.micros)}`,
   },
   loss: {
     done: (i) => p`loss ${formatPermille(i.permille)}`,

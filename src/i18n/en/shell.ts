@@ -27,7 +27,12 @@ export const shell = {
   uncheckedTampered:
     'Data that a member had acknowledged was removed from its disk, so only one check remains: whether the members hold the same keys',
   invariantsHold: (p: { n: number }) => `${p.n} invariants are checked at every step, and all of them hold`,
-  broken: (p: { n: number }) => pluralize(p.n, '1 invariant violated', `${p.n} invariants violated`),
+  invariantsTitle: 'Invariants',
+  invariantsChecked: (p: { n: number }) => `${p.n} invariants are checked at every step`,
+  holds: 'Holds',
+  violated: 'Violated',
+  broken: (p: { name: string; others: number }) =>
+    `${p.name}${p.others === 0 ? '' : ` and ${p.others} more`} violated`,
 
   pages: 'Pages',
   playground: 'Playground',
@@ -265,6 +270,21 @@ export const status = {
   outgoing: (p: { count: string }) => `old voters: ${p.count}`,
   countedBy: (p: { name: string }) => `by ${p.name}’s member list`,
 }
+
+/** What happens in a run without each safety rule. */
+export const withoutRule = {
+  'stale-log-vote-check': 'members vote for any log, however stale',
+  'persist-vote': 'a restart forgets the vote',
+  'fsync-before-answer': 'writes are acknowledged before their fsync',
+  'commit-own-term': 'a leader commits older terms’ entries by count',
+  'log-matching-check': 'followers append after any entry',
+  'majority-quorum': 'less than a majority is enough',
+  'read-index-confirmation': 'a leader reads without confirming its leadership',
+  'no-op': 'a new leader appends nothing',
+  'pre-vote': 'a member starts an election without asking first',
+  'check-quorum': 'a leader without a majority stays on',
+  'strict-reconfig-check': 'membership changes that risk the quorum are accepted',
+} satisfies Readonly<Record<SafetyRule, string>>
 
 /** Short statement of each safety rule, also shown after "Rule off:". */
 const names = {

@@ -5,8 +5,8 @@ import {
   diskCaptions,
   networkCaptions,
   processCaptions,
-  violationCaption,
 } from './cluster-captions.ts'
+import { formatViolated, invariantTexts, violationCaption } from './violations.ts'
 import { electionCaptions, voteCaption, replicationCaptions, membershipCaptions } from './raft-captions.ts'
 import { requestCauses } from './request-causes.ts'
 import { stateTexts } from './state-captions.ts'
@@ -73,6 +73,8 @@ export const texts: StartupTexts = {
     violation: violationCaption,
     vote: voteCaption,
   },
+  invariants: invariantTexts,
+  formatViolated,
   steps: stepCaptions,
   inputs: {
     ...processInputTexts,

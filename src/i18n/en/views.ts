@@ -247,7 +247,6 @@ export const sideBySide = {
   same: 'the same run',
   without: 'Without the rule',
   with: 'With the rule',
-  broken: 'Invariant violated',
 
   ok: 'ok',
   nothing: 'nothing',

@@ -15,7 +15,6 @@ import {
   type BrandedCaptionData,
   type RichTextPart,
   type BrandedCaptionString,
-  type EventCaptionTemplate,
   formatClientCommand,
   unpaddedFileName,
 } from '../text-part.ts'
@@ -29,8 +28,6 @@ import {
   termPart,
   formatReplyFinding,
 } from './phrases.ts'
-import { rules } from './shell.ts'
-import type { ViolationCause } from '../../model/events/run-events.ts'
 import { classifyFatalError } from '../../model/events/processes.ts'
 import type { LostWrites, WriteGroup } from '../../model/events/clients.ts'
 import { humanBytes } from '../../base/text.ts'
@@ -289,51 +286,10 @@ const ROLE_NAMES = {
   leader: '领导者',
 } as const
 
-export const violationCaption: EventCaptionTemplate<'violation'> = (e) =>
-  p`${b`违反不变式：${INVARIANT_DESCRIPTIONS[e.invariant] ?? e.invariant}${involvedMembers(e.members)}。`}${describeCause(e.allowedBy)}`
-
-function describeCause(cause: BrandedCaptionData<ViolationCause>): readonly RichTextPart[] {
-  if (cause.kind === 'rules')
-    return p`这次运行关闭了规则${cause.rules.map((rule) => `“${rules[rule]}”`).join('、')}。`
-  if (cause.kind === 'bug') return p`原因是这个 etcd 版本的真实缺陷 #${cause.issue}。`
-  return cause.kind === 'disk'
-    ? p`有成员的磁盘谎报了落盘，或者它的文件被改动、替换过。`
-    : p`这不该发生：请用“分享”复制链接，报告给 etcdscope。`
-}
-
 /** Describes a restart that has brought back `count` truncated entries. */
 export function describeResurrection(
   member: BrandedCaptionData<string>,
   count: BrandedCaptionData<number>,
 ): readonly RichTextPart[] {
   return p`${b`${memberTextPart(member)} 重启，etcd 的缺陷让 ${count} 个已截掉的条目复活了。`}重放 WAL 时，它没发现这些条目在快照之前就被截掉了（issue #22442）。`
-}
-
-/**
- * Lists the members involved in parentheses. Empty for violations that concern no particular member, such as
- * linearizability.
- */
-function involvedMembers(names: BrandedCaptionData<readonly string[]>): readonly RichTextPart[] {
-  if (names.length === 0) return []
-  return p`（${memberListParts(names)}）`
-}
-
-/** Plain-language description of each invariant, keyed by the name of its checker. */
-export const INVARIANT_DESCRIPTIONS: Readonly<Record<string, string>> = {
-  'election-safety': '一个任期最多一个领导者',
-  'leader-append-only': '领导者不会截掉自己的日志',
-  'log-matching': '两份日志有一个条目相同，之前的就都相同',
-  'leader-completeness': '提交过的条目，以后每个领导者的日志里都有',
-  'state-machine-safety': '同一个索引上，每个成员应用的都是同一个条目',
-  'durability-of-acknowledged-writes': '回复过成功的写入，不会丢',
-  linearizability: '读到的值，不会比这次读取开始前别人见到的更旧',
-  'revision-monotonicity': '修订号只增不减',
-  'members-agree': '修订号相同的成员，数据也相同',
-  'watch-delivery': '监听按顺序送达每次改动，不遗漏，不重复，也不倒退',
-  'lease-ttl': '按时续约的租约不会被撤销',
-  'prompt-commit': '过半成员都存下的条目，很快就会提交',
-  'check-quorum': '响应它的成员太少，领导者就不再领导',
-  'pre-vote': '过半成员还收得到领导者的消息，就没有成员开始新的任期',
-  'strict-reconfig-check': '成员变更不会让集群凑不够过半',
-  'no-fatal-exit': '磁盘没丢东西，进程就不会自己停掉',
 }

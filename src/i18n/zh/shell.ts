@@ -23,7 +23,11 @@ export const shell: Catalog<'shell'> = {
   uncheckedWhy: '无法得知这些数据目录在复制之前确认过什么，所以只检查各成员是否一致',
   uncheckedTampered: '成员确认过的数据已从磁盘上丢失，所以现在只检查各成员的键是否一致',
   invariantsHold: (p) => `每一步都检查 ${p.n} 条不变式，全都成立`,
-  broken: (p) => `违反了 ${p.n} 条不变式`,
+  invariantsTitle: '不变式',
+  invariantsChecked: (p) => `每一步都检查 ${p.n} 条不变式`,
+  holds: '成立',
+  violated: '已违反',
+  broken: (p) => `违反了“${p.name}”${p.others === 0 ? '' : `和另外 ${p.others} 条`}`,
 
   pages: '页面',
   playground: '演练场',
@@ -241,6 +245,20 @@ export const status: Catalog<'status'> = {
     `${p.n}/${p.voters} ${p.hasNonVoters ? '投票成员' : ''}${p.isSplit ? '互通' : '在线'}${p.quorum === null ? '' : `，至少要 ${p.quorum} 台`}`,
   outgoing: (p) => `旧配置：${p.count}`,
   countedBy: (p) => `以 ${p.name} 的成员列表为准`,
+}
+
+export const withoutRule: Catalog<'withoutRule'> = {
+  'stale-log-vote-check': '日志再旧也给它投票',
+  'persist-vote': '一重启就忘了投过的票',
+  'fsync-before-answer': '写入还没落盘就确认',
+  'commit-own-term': '旧任期的条目，副本够数就提交',
+  'log-matching-check': '接不上前一条也照样追加',
+  'majority-quorum': '不到半数也算数',
+  'read-index-confirmation': '领导者不核实自己是否在任就读取',
+  'no-op': '新领导者不写空条目',
+  'pre-vote': '不先问就直接参选',
+  'check-quorum': '得不到过半响应也继续领导',
+  'strict-reconfig-check': '可能凑不够过半的变更也照样接受',
 }
 
 export const rules: Catalog<'rules'> = {

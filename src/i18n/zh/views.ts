@@ -211,7 +211,6 @@ export const sideBySide: Catalog<'sideBySide'> = {
   same: '其余完全一样',
   without: '没有这条规则',
   with: '有这条规则',
-  broken: '违反了不变式',
 
   ok: '成功',
   nothing: '结果是空的',

@@ -4,6 +4,7 @@ import type { Name } from '../name.ts'
 import type { SafetyRule } from '../recording/config.ts'
 import type { ViolatingBugName } from '../releases/bugs.ts'
 import type { TraceEventSpecTable } from './event-spec.ts'
+import type { Damage, InvariantName } from '../invariants.ts'
 
 export type RunLevelEvent =
   | { readonly kind: 'input'; readonly input: Input }
@@ -16,11 +17,11 @@ export type RunLevelEvent =
     }
   | {
       readonly kind: 'violation'
-      readonly invariant: string
+      readonly invariant: InvariantName
       readonly members: readonly Name[]
       readonly index: number
       readonly term: number
-      readonly detail: string
+      readonly damage: Damage
       readonly allowedBy: ViolationCause
     }
 

@@ -9,6 +9,7 @@ import type { ReplyStatus } from '../events/clients.ts'
 import type { ReplyFacts } from '../events/reply.ts'
 import type { EntrySummary } from '../events/entry-summary.ts'
 import { partitionPoint } from '../../base/partition-point.ts'
+import type { Damage, InvariantName } from '../invariants.ts'
 
 /**
  * An immutable view of the cluster at one position, for rendering. Consecutive worlds share unchanged parts, so `===`
@@ -345,10 +346,10 @@ interface MembershipView {
 }
 
 export interface InvariantViolationView {
-  readonly invariant: string
+  readonly invariant: InvariantName
   readonly at: SimMicros
   readonly members: readonly Name[]
-  readonly detail: string
+  readonly damage: Damage
 }
 
 /** A message's journey from send to arrival or drop. Its times are final as far as the worker has simulated. */

@@ -66,7 +66,7 @@ test.each(Object.entries(BUG_STORIES))('%s: each violation is blamed on its bug'
 
 test.each(Object.entries(BUG_STORIES).filter(([, story]) => !isFixed(story)))(
   '%s: only the run with the bug violates an invariant',
-  (name) => expect(playBuiltInStory(name).steps.at(-1)?.beside?.violated).toEqual([true, false]),
+  (name) => expect(playBuiltInStory(name).steps.at(-1)?.beside?.violated).toEqual([expect.any(String), null]),
 )
 
 test.each(Object.entries(BUG_STORIES).filter(([, story]) => isFixed(story)))(
@@ -81,7 +81,7 @@ test.each(Object.entries(BUG_STORIES).filter(([, story]) => isFixed(story)))(
     expect(
       [own.release, beside.recording.config.release].map((one) => isReleaseInRanges(one, bug.releases)),
     ).toEqual([true, false])
-    expect(beside.violated).toEqual([true, false])
+    expect(beside.violated).toEqual([expect.any(String), null])
     const [affected, fixed] = summarizeSideBySideRuns(own, beside, 'en')
     expect(affected.rows).not.toEqual(fixed.rows)
   },

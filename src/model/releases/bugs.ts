@@ -1,4 +1,5 @@
 import { minorVersionOf, patchNumberOf, type EtcdRelease } from './release-name.ts'
+import type { InvariantName } from '../invariants.ts'
 
 /** A known bug in etcd, fixed or not. */
 export interface EtcdBug {
@@ -16,16 +17,6 @@ export interface EtcdBug {
   /** The part of the bug that its first fix missed. It is not simulated, and a test checks that `bugs.md` mentions it. */
   readonly remains?: { readonly issue: number; readonly releases: string }
 }
-
-/** The name of an invariant checked in `src/sim/cluster/checkers`. */
-type InvariantName =
-  | 'leader-completeness'
-  | 'linearizability'
-  | 'durability-of-acknowledged-writes'
-  | 'state-machine-safety'
-  | 'no-fatal-exit'
-  | 'watch-delivery'
-  | 'lease-ttl'
 
 /**
  * The known bugs that the simulation has. This and `low-severity-bugs.ts` are the only record of which release has

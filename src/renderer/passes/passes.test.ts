@@ -132,7 +132,8 @@ test('a partition dashes the links that cross it, tints the walled side, and cut
 })
 
 test('only the members that a violation names get its badge', () => {
-  const violations = [{ invariant: 'election-safety', at: 0, members: ['n3'], detail: '' }]
+  const damage = { kind: 'fatal-exit', member: 'n3', text: '' } as const
+  const violations = [{ invariant: 'no-fatal-exit', at: 0, members: ['n3'], damage }] as const
   const { marks } = drawTestStage({ ...HEALTHY, violations })
   expect(marks.flatMap(({ id }) => /^violation:(\w+)$/.exec(id)?.[1] ?? [])).toEqual(['n3'])
 })

@@ -83,7 +83,8 @@ function headerMarks({ name, note }: RunPaneSummary, width: number): readonly Ma
   ]
 }
 
-function outcomeMarks({ hasViolation, rows }: RunPaneSummary, width: number): readonly Mark[] {
+function outcomeMarks({ violation, rows }: RunPaneSummary, width: number): readonly Mark[] {
+  const hasViolation = violation !== null
   const x = hasViolation ? PAD + 32 : PAD
   const room = width - x - PAD
   const cross = shapeMark('violation', 'M0 0H22V22H0ZM6 6L16 16M16 6L6 16', {

@@ -64,7 +64,7 @@ export class ComparisonRun {
       recording: { ...own.recording, config: this.config },
       keys: this.keys,
       differences: findRunDifferences(moments),
-      violated: [moments[0].violations.length > 0, moments[1].violations.length > 0],
+      violated: [moments[0].violations[0] ?? null, moments[1].violations[0] ?? null],
     }
   }
 }

@@ -5,6 +5,7 @@ import { INVARIANT_CHECKERS } from '../cluster/checkers/index.ts'
 import type { Simulation } from '../cluster/simulation.ts'
 import { SimMoment } from './sim-moment.ts'
 import { TraceIndex } from './trace-index.ts'
+import type { InvariantName } from '../../model/invariants.ts'
 
 /** Observes a simulation that the caller steps, and provides the view of it that story conditions query. */
 export class StoryRunObserver {
@@ -13,7 +14,7 @@ export class StoryRunObserver {
   private leaderLostAt: SimMicros | null = null
   private readonly index: TraceIndex
   private readonly checkers = InvariantCheckerSet.of(INVARIANT_CHECKERS)
-  private readonly violated: string[] = []
+  private readonly violated: InvariantName[] = []
   private seen: number
 
   /** `from` is the trace ID of the first event to index. */

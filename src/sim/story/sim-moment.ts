@@ -18,14 +18,15 @@ import type { Simulation } from '../cluster/simulation.ts'
 import type { KvStore } from '../../etcd/mvcc/kv-store.ts'
 import { parseWalSegmentPath } from '../../etcd/wal/segments.ts'
 import type { TraceIndex } from './trace-index.ts'
+import type { InvariantName } from '../../model/invariants.ts'
 
 /** A lazy view of a simulation's current state for story conditions, which are evaluated at thousands of steps. */
 export class SimMoment implements RunMoment {
   private readonly sim: Simulation
   private readonly traceIndex: TraceIndex
-  readonly violations: readonly string[]
+  readonly violations: readonly InvariantName[]
 
-  constructor(sim: Simulation, traceIndex: TraceIndex, violations: readonly string[]) {
+  constructor(sim: Simulation, traceIndex: TraceIndex, violations: readonly InvariantName[]) {
     this.sim = sim
     this.traceIndex = traceIndex
     this.violations = violations

@@ -5,6 +5,7 @@ import type { Pos, SimMicros } from '../../model/position.ts'
 import type { ReplyStatus } from '../../model/events/clients.ts'
 import type { ReplyFacts } from '../../model/events/reply.ts'
 import type { TraceEventKind, TraceEventOf } from '../../model/events/trace.ts'
+import type { InvariantName } from '../../model/invariants.ts'
 
 /**
  * A read-only view of the simulation at one moment, for evaluating a story's conditions and captions. It is valid only
@@ -40,7 +41,7 @@ export interface RunMoment {
   /** Returns the latest entry that a leader appended for a write such as `city=oslo` or `del city`, or null. */
   entry(write: string): TermAndIndex | null
   /** The names of the invariants violated so far. They are checked only in runs where a violation is possible. */
-  readonly violations: readonly string[]
+  readonly violations: readonly InvariantName[]
 }
 
 /**

@@ -120,7 +120,10 @@ export function PhoneLayout({ onHelp }: { readonly onHelp: () => void }) {
             <ResizeHandle label={t('shell.sheet')} orientation="horizontal" {...sheet} />
           </div>
           <ErrorBoundary>
-            <SidePanelBody hasSummary={page === 'playground' && !isHandheld} />
+            <SidePanelBody
+              hasSummary={page === 'playground' && !(isHandheld && visibleArea !== null)}
+              isCompact={isHandheld}
+            />
           </ErrorBoundary>
         </aside>
       )}

@@ -111,8 +111,8 @@ export class RunAnalyzer {
   observe(sim: Simulation): ActivityLog {
     const { violations, ...log } = this.observers.observe(sim)
     for (const violation of violations) {
-      const { invariant, members, detail } = violation
-      const view: InvariantViolationView = { invariant, at: sim.pos.at, members, detail }
+      const { invariant, members, damage } = violation
+      const view: InvariantViolationView = { invariant, at: sim.pos.at, members, damage }
       this.found.push({ pos: sim.pos, traced: sim.trace.length, violation, view })
     }
     const interval = sim.pos.at < EARLY_MICROS ? EARLY_CHECKPOINT_EVERY : CHECKPOINT_EVERY
@@ -150,8 +150,8 @@ export class RunAnalyzer {
  */
 export function violationsToTraceEvents(found: readonly FoundViolation[]): readonly TraceEvent[] {
   return found.map(({ pos, violation }, i) => {
-    const { event, invariant, members, index, term, detail, allowedBy } = violation
-    const facts = { kind: 'violation', invariant, members, index, term, detail, allowedBy } as const
+    const { event, invariant, members, index, term, damage, allowedBy } = violation
+    const facts = { kind: 'violation', invariant, members, index, term, damage, allowedBy } as const
     return { id: event + (i + 1) / 1024, at: pos.at, seq: pos.seq, cause: event, ...facts }
   })
 }

@@ -11,8 +11,8 @@ test('a leader that serves reads without confirming a quorum produces a non-line
   const seen = [1, 2].flatMap((seed) => runFuzzSeed(seed, without).violations)
   const ours = seen.filter(({ invariant }) => invariant === LINEARIZABILITY_INVARIANT_NAME)
   expect(ours.length).toBeGreaterThan(0)
-  for (const { detail } of ours)
-    expect(detail).toMatch(/^no linearization explains .*put a new\d+; c9: get a: /)
+  for (const { damage } of ours)
+    expect(damage).toMatch(/^no linearization explains .*put a new\d+; c9: get a: /)
   expect(seen.length).toBeGreaterThan(ours.length)
 })
 

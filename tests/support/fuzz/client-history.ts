@@ -1,5 +1,5 @@
 import { defined } from '../../../src/base/assert.ts'
-import { createViolation, type InvariantViolation } from '../../../src/sim/cluster/checkers/checker.ts'
+import type { TestViolation } from '../describe-damage.ts'
 import { isSoleVoterReadBeforeCommit } from '../../../src/sim/cluster/checkers/linearizability.ts'
 import type { Simulation } from '../../../src/sim/cluster/simulation.ts'
 import { checkLinearizability } from '../linearizability/check-linearizability.ts'
@@ -43,7 +43,7 @@ export class ClientHistory {
   }
 
   /** Returns a violation if the history is not linearizable, or else null. */
-  violation(): InvariantViolation | null {
+  violation(): Omit<TestViolation, 'allowedBy'> | null {
     const result = checkLinearizability([...this.operations.values()])
     if (result.verdict !== 'illegal') return null
     const { smallest } = result
@@ -52,8 +52,8 @@ export class ClientHistory {
       responses.sort((a, b) => a.id - b.id).at(-1),
       'a violation involves a completed operation',
     )
-    const detail = `no linearization explains ${smallest.map(({ client, what }) => `${client}: ${what}`).join('; ')}`
-    return createViolation(LINEARIZABILITY_INVARIANT_NAME, last, { members: [], detail })
+    const damage = `no linearization explains ${smallest.map(({ client, what }) => `${client}: ${what}`).join('; ')}`
+    return { invariant: LINEARIZABILITY_INVARIANT_NAME, at: last.at, damage }
   }
 }
 

@@ -1,5 +1,5 @@
 import { Rng } from '../../../src/base/rng.ts'
-import type { ExplainedViolation } from '../../../src/sim/cluster/checkers/checker-set.ts'
+import type { TestViolation } from '../describe-damage.ts'
 import type { SimMember } from '../../../src/sim/cluster/member.ts'
 import { listensOnAdvertisedUrl } from '../../../src/sim/cluster/reachability.ts'
 import { Simulation } from '../../../src/sim/cluster/simulation.ts'
@@ -45,7 +45,7 @@ export interface FuzzOptions {
 export interface FuzzOutcome {
   readonly seed: number
   readonly events: number
-  readonly violations: readonly ExplainedViolation[]
+  readonly violations: readonly TestViolation[]
   readonly converged: boolean
   /** Why the cluster did not converge, or '' if it did. */
   readonly divergence: string

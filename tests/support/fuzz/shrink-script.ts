@@ -1,6 +1,6 @@
 import { minimizeFailingList } from './minimize-failing.ts'
 import { LabScriptRunner } from '../../../src/sim/script/lab-runner.ts'
-import type { InvariantViolation } from '../../../src/sim/cluster/checkers/checker.ts'
+import type { TestViolation } from '../describe-damage.ts'
 import { RecordingPlayer } from '../../../src/sim/cluster/player.ts'
 import { Simulation } from '../../../src/sim/cluster/simulation.ts'
 import { defaultClusterConfig } from '../../../src/model/recording/config.ts'
@@ -33,6 +33,8 @@ type Lines = readonly Line[]
 
 /** How much later than in the original run the shrunk script may violate the invariant. */
 const VIOLATION_SLACK: SimMicros = 1_000_000
+
+type FoundViolation = Pick<TestViolation, 'invariant' | 'at'>
 /** Total simulated time allowed for all shrinking attempts. A smaller budget may leave the script longer. */
 const SHRINK_BUDGET: SimMicros = 8_000_000_000
 /** Suffix lengths, in steps, to try on their own first. */
@@ -73,9 +75,9 @@ export function shrinkFailureToLabScript(
  */
 export function minimizeRecording(
   recording: Recording,
-  { invariant, at }: InvariantViolation,
+  { invariant, at }: FoundViolation,
 ): { readonly recording: Recording; readonly at: SimMicros } {
-  const findViolation = (inputs: Recording['inputs']): InvariantViolation | undefined => {
+  const findViolation = (inputs: Recording['inputs']): FoundViolation | undefined => {
     const player = RecordingPlayer.start({ ...recording, inputs })
     const monitor = new InvariantMonitor(player.sim)
     player.runTo(posAtEndOfInstant(at + VIOLATION_SLACK), monitor.observe)
@@ -100,7 +102,7 @@ function playUntilViolation(
 }
 
 interface ScriptResult {
-  readonly violations: readonly InvariantViolation[]
+  readonly violations: readonly FoundViolation[]
   readonly recording: Recording
 }
 

@@ -8,7 +8,7 @@ import {
   type CommandIo,
   type ParsedArgs,
 } from '../../../src/node/cli/args.ts'
-import type { ExplainedViolation } from '../../../src/sim/cluster/checkers/checker-set.ts'
+import { describeDamage, type TestViolation } from '../describe-damage.ts'
 import { parseSeedRange } from '../why-fuzz/jobs.ts'
 import { explore } from './explore.ts'
 import { runFuzzSeed } from './fuzz-run.ts'
@@ -21,7 +21,7 @@ export interface SwarmFinding {
   readonly name: string
   readonly detail: string
   readonly recording: Recording
-  readonly violation?: ExplainedViolation
+  readonly violation?: TestViolation
 }
 
 /** Fuzzes one seed: for 40 simulated seconds and a recovery, or else by exploring this many `branches`. */
@@ -77,10 +77,10 @@ function describeViolation({
   violation,
   recording,
 }: Required<Pick<SwarmFinding, 'violation' | 'recording'>>): SwarmFinding {
-  const { allowedBy, invariant, detail } = violation
+  const { allowedBy, invariant } = violation
   return {
     name: allowedBy.kind === 'bug' ? allowedBy.bug : `${UNEXPECTED} ${invariant}`,
-    detail,
+    detail: describeDamage(violation),
     violation,
     recording,
   }

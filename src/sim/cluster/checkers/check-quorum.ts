@@ -1,4 +1,3 @@
-import { formatSeconds } from '../../../base/text.ts'
 import { quorumSize } from '../../../base/quorum.ts'
 import { defined } from '../../../base/assert.ts'
 import type { Name } from '../../../model/name.ts'
@@ -38,7 +37,6 @@ const TOLERANCE_TICKS = 5
  */
 export const checkQuorumChecker: InvariantDefinition = {
   name: NAME,
-  description: 'a leader without responses from a majority steps down within two election timeouts',
   eventKinds: EVENT_KINDS,
   create: () => checker(new Map()),
 }
@@ -75,9 +73,13 @@ function checker(start: ReadonlyMap<Name, Leadership>): InvariantChecker<Observe
         const heardAt = lastQuorumContact(event.from, leadership, sim)
         if (event.at - heardAt > stepDownTimeout(event.from, sim)) {
           leaderships.delete(event.from)
-          const seconds = formatSeconds(event.at - heardAt)
-          const detail = `${event.from} leads term ${leadership.term}, and no majority has answered it for ${seconds} s`
-          found.push(createViolation(NAME, event, { members: [event.from], term: leadership.term, detail }))
+          const damage = {
+            kind: 'leader-alone',
+            member: event.from,
+            term: leadership.term,
+            micros: event.at - heardAt,
+          } as const
+          found.push(createViolation(NAME, event, { members: [event.from], term: leadership.term, damage }))
         }
       }
       return found

@@ -66,7 +66,10 @@ export class InvariantCheckerSet {
   }
 
   /** Adds the cause to a violation that the events so far have shown. */
-  explain(violation: InvariantViolation, sim: Simulation): ExplainedViolation {
+  explain<V extends { readonly invariant: string }>(
+    violation: V,
+    sim: Simulation,
+  ): V & Pick<ExplainedViolation, 'allowedBy'> {
     return { ...violation, allowedBy: this.causes.findCause(violation.invariant, sim) }
   }
 

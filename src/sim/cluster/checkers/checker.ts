@@ -6,18 +6,18 @@ import type { ApiResponse } from '../../../etcd/pb/rpcpb.ts'
 import type { Entry } from '../../../etcd/pb/raftpb.ts'
 import type { SimMember } from '../member.ts'
 import type { MvccRevisionRow } from '../../../etcd/mvcc/revision.ts'
+import type { Damage, InvariantName } from '../../../model/invariants.ts'
 
-/** An invariant violation: the members involved, the log position and a one-sentence description. */
+/** An invariant violation: the members involved, the log position and the damage. */
 export interface InvariantViolation {
-  /** The name of the invariant, such as `election-safety`. */
-  readonly invariant: string
+  readonly invariant: InvariantName
   readonly at: SimMicros
   /** Trace ID of the event that violated the invariant. */
   readonly event: number
   readonly members: readonly Name[]
   readonly index: number
   readonly term: number
-  readonly detail: string
+  readonly damage: Damage
 }
 
 /**
@@ -34,21 +34,19 @@ export interface InvariantChecker<ObservedKind extends TraceEventKind = TraceEve
 
 /** An invariant and the factory for its checker. */
 export interface InvariantDefinition {
-  readonly name: string
-  /** The invariant, stated in one sentence. */
-  readonly description: string
+  readonly name: InvariantName
   /** Trace event kinds that the checker subscribes to. It is not called for steps without any of them. */
   readonly eventKinds: readonly TraceEventKind[]
   create(): InvariantChecker
 }
 
 export function createViolation(
-  invariant: string,
+  invariant: InvariantName,
   event: TraceEvent,
-  facts: { members: readonly Name[]; index?: number; term?: number; detail: string },
+  facts: { members: readonly Name[]; index?: number; term?: number; damage: Damage },
 ): InvariantViolation {
-  const { members, index = 0, term = 0, detail } = facts
-  return { invariant, at: event.at, event: event.id, members, index, term, detail }
+  const { members, index = 0, term = 0, damage } = facts
+  return { invariant, at: event.at, event: event.id, members, index, term, damage }
 }
 
 /**

@@ -22,6 +22,7 @@ import { leaderCompletenessChecker } from './leader-completeness.ts'
 import { logMatchingChecker } from './log-matching.ts'
 import { stateMachineSafetyChecker } from './state-machine-safety.ts'
 import { fuzzSeeds } from '../../../../tests/support/seeds.ts'
+import { INVARIANT_NAMES } from '../../../model/invariants.ts'
 
 /** Builds synthetic trace events, one per step. */
 const events = (...facts: readonly TraceEventData[]): TraceEvent[] =>
@@ -63,11 +64,8 @@ it('members converge after all faults are healed, on random runs', () => {
   }
 })
 
-it('every checker has a unique name and description', () => {
-  expect(new Set(INVARIANT_CHECKERS.map(({ name }) => name)).size).toBe(INVARIANT_CHECKERS.length)
-  expect(new Set(INVARIANT_CHECKERS.map(({ description }) => description)).size).toBe(
-    INVARIANT_CHECKERS.length,
-  )
+it('every invariant that the page lists has one checker', () => {
+  expect(INVARIANT_CHECKERS.map(({ name }) => name)).toEqual(INVARIANT_NAMES)
 })
 
 describe('each checker detects a violation of its invariant', () => {
@@ -85,7 +83,7 @@ describe('each checker detects a violation of its invariant', () => {
         clusterWithLeader(),
         events(wins('n1', 3), wins('n2', 3)),
       ),
-    ).toEqual(['n1 and n2 were both elected in term 3'])
+    ).toEqual(['n1 and n2 were both elected in term 3.'])
   })
 
   it('leader append-only: a leader truncates its own log', () => {
@@ -140,7 +138,7 @@ describe('each checker detects a violation of its invariant', () => {
     const checker = leaderCompletenessChecker.create()
     expect(feedEventsToChecker(checker, sim, traceEventsOfKind(sim, 'committed'))).toEqual([])
     expect(feedEventsToChecker(checker, sim, events(wins(other, 3)))).toEqual([
-      `${other} leads term 3 without entry 9 of term 2, which was committed`,
+      `${other} leads term 3 without entry 9, which was committed.`,
     ])
   })
 
@@ -197,6 +195,6 @@ describe('each checker detects a violation of its invariant', () => {
       return feedEventsToChecker(electionSafetyChecker.create(), sim, sim.trace.since(0))
     }
     expect(violations([])).toEqual([])
-    expect(violations(['persist-vote'])).toEqual(['n1 and n2 were both elected in term 2'])
+    expect(violations(['persist-vote'])).toEqual(['n1 and n2 were both elected in term 2.'])
   })
 })

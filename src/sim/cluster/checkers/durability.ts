@@ -20,7 +20,6 @@ type ObservedKind = (typeof EVENT_KINDS)[number]
  */
 export const durabilityChecker: InvariantDefinition = {
   name: NAME,
-  description: 'an acknowledged write is never lost',
   eventKinds: EVENT_KINDS,
   create: () => checker(new Map(), NO_ENTRY, []),
 }
@@ -73,8 +72,8 @@ function checker(
         if (event.kind !== 'client-done' && event.kind !== 'crashed' && event.kind !== 'truncated') continue
         if (isOnQuorum(sim, highest, spans)) continue
         const { index, term } = highest
-        const detail = `entry ${index} of term ${term} was acknowledged, and fewer than a quorum have it on disk`
-        found.push(createViolation(NAME, event, { members: [], index, term, detail }))
+        const damage = { kind: 'write-unsafe', index, term } as const
+        found.push(createViolation(NAME, event, { members: [], index, term, damage }))
         highest = NO_ENTRY
       }
       return found

@@ -14,7 +14,6 @@ type ObservedKind = (typeof EVENT_KINDS)[number]
 /** Election Safety (Raft paper, figure 3): at most one leader is elected per term. */
 export const electionSafetyChecker: InvariantDefinition = {
   name: NAME,
-  description: 'at most one member is elected leader in a term',
   eventKinds: EVENT_KINDS,
   create: () => checker(new Map()),
 }
@@ -36,6 +35,6 @@ function checker(winners: Map<number, Name>): InvariantChecker<ObservedKind> {
 }
 
 function twoLeaders(event: TraceEvent, member: Name, other: Name, term: number): InvariantViolation {
-  const detail = `${other} and ${member} were both elected in term ${term}`
-  return createViolation(NAME, event, { members: [other, member], term, detail })
+  const damage = { kind: 'two-leaders', member, other, term } as const
+  return createViolation(NAME, event, { members: [other, member], term, damage })
 }

@@ -13,7 +13,6 @@ type ObservedKind = (typeof EVENT_KINDS)[number]
 /** Leader Append-Only (Raft paper, figure 3): a leader never overwrites or deletes entries in its log. */
 export const leaderAppendOnlyChecker: InvariantDefinition = {
   name: NAME,
-  description: 'a leader never overwrites or deletes entries in its log, it only appends',
   eventKinds: EVENT_KINDS,
   create: () => checker(new Set()),
 }
@@ -28,13 +27,18 @@ function checker(leaders: Set<Name>): InvariantChecker<ObservedKind> {
           else leaders.delete(event.member)
         } else if (event.kind === 'crashed' || event.kind === 'stopped') leaders.delete(event.member)
         else if (event.kind === 'truncated' && leaders.has(event.member)) {
-          const detail = `${event.member} is the leader and truncated entries ${event.from} to ${event.last} from its own log`
+          const damage = {
+            kind: 'leader-truncated',
+            member: event.member,
+            from: event.from,
+            last: event.last,
+          } as const
           found.push(
             createViolation(NAME, event, {
               members: [event.member],
               index: event.from,
               term: event.oldTerm,
-              detail,
+              damage,
             }),
           )
         }

@@ -21,7 +21,6 @@ type ObservedKind = (typeof EVENT_KINDS)[number]
  */
 export const leaderCompletenessChecker: InvariantDefinition = {
   name: NAME,
-  description: 'an entry that is committed in a term is in the log of every leader of a later term',
   eventKinds: EVENT_KINDS,
   create: () => checker(new CommittedLog()),
 }
@@ -39,8 +38,14 @@ function checker(log: CommittedLog): InvariantChecker<ObservedKind> {
           const term = log.term(index)
           if (term === 0 || log.committedIn(index) >= event.term || hasStoredEntry(member, index, term))
             continue
-          const detail = `${event.member} leads term ${event.term} without entry ${index} of term ${term}, which was committed`
-          found.push(createViolation(NAME, event, { members: [event.member], index, term, detail }))
+          const damage = {
+            kind: 'entry-missing',
+            member: event.member,
+            leaderTerm: event.term,
+            index,
+            term,
+          } as const
+          found.push(createViolation(NAME, event, { members: [event.member], index, term, damage }))
           break
         }
       }

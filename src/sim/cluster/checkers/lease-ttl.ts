@@ -31,7 +31,6 @@ type ObservedKind = (typeof EVENT_KINDS)[number]
  */
 export const leaseTtlChecker: InvariantDefinition = {
   name: NAME,
-  description: 'a lease that is renewed in time is not revoked',
   eventKinds: EVENT_KINDS,
   create: () => checker(new Map(), new Map(), new Set(), []),
 }
@@ -98,13 +97,13 @@ function checker(
           for (const lease of early) {
             if (server === null || server.api.lessor.all.some(({ id }) => idToHex(id) === lease)) continue
             early.delete(lease)
-            const detail = `lease ${lease} was revoked before the TTL that its client was given`
+            const damage = { kind: 'lease-revoked', lease } as const
             found.push(
               createViolation(NAME, event, {
                 members: [event.member],
                 index: event.index,
                 term: event.term,
-                detail,
+                damage,
               }),
             )
           }

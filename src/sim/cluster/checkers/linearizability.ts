@@ -19,7 +19,6 @@ type ObservedKind = (typeof EVENT_KINDS)[number]
  */
 export const linearizabilityChecker: InvariantDefinition = {
   name: NAME,
-  description: 'a response is never older than any response that was received before its request',
   eventKinds: EVENT_KINDS,
   create: () => checker(0, new Map()),
 }
@@ -47,8 +46,13 @@ function checker(before: number, began: Map<number, number>): InvariantChecker<O
         // A delete that matches no keys does not increase the revision, so it is treated like a read.
         const tooOld = event.what.verb === 'put' ? revision <= minRevision : revision < minRevision
         if (tooOld) {
-          const detail = `${event.what.verb} ${event.what.key} was answered at revision ${revision}, though revision ${minRevision} was returned before it started`
-          found.push(createViolation(NAME, event, { members: [], detail }))
+          const damage = {
+            kind: 'stale-reply',
+            command: `${event.what.verb} ${event.what.key}`,
+            revision,
+            seen: minRevision,
+          } as const
+          found.push(createViolation(NAME, event, { members: [], damage }))
         }
         highestRevision = Math.max(highestRevision, revision)
       }

@@ -20,7 +20,6 @@ type ObservedKind = (typeof EVENT_KINDS)[number]
  */
 export const logMatchingChecker: InvariantDefinition = {
   name: NAME,
-  description: 'if two logs hold an entry with the same index and term, they are identical up to it',
   eventKinds: EVENT_KINDS,
   create: () => checker(new Map(), new Map()),
 }
@@ -47,8 +46,8 @@ function checker(
         if (event.kind !== 'synced' && event.kind !== 'started') continue
         if (event.kind === 'started') checkedUpTo.set(event.member, 0)
         for (const wrong of findMismatches(event.member, sim, seen, checkedUpTo)) {
-          const detail = `${wrong.other} and ${event.member} hold entry ${wrong.index} of term ${wrong.term}, but not the same log up to it`
-          found.push(createViolation(NAME, event, { ...wrong, members: [wrong.other, event.member], detail }))
+          const damage = { kind: 'logs-differ', member: event.member, ...wrong } as const
+          found.push(createViolation(NAME, event, { ...wrong, members: [wrong.other, event.member], damage }))
         }
       }
       return found

@@ -20,7 +20,7 @@ etcdctl put shape round --endpoints=127.0.0.1:22379
 wait 300ms
 restart n1`)
   expect(rules).toEqual(['members-agree'])
-  expect(violations).toEqual(['revision 2 is not the same on n2 and on n1'])
+  expect(violations).toEqual(['n2 and n1 hold different data at revision 2.'])
 })
 
 it('allows a cluster restored from a backup to reuse revisions', () => {

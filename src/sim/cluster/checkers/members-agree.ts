@@ -27,7 +27,6 @@ type ObservedKind = (typeof EVENT_KINDS)[number]
  */
 export const membersAgreeChecker: InvariantDefinition = {
   name: NAME,
-  description: 'members at the same revision hold the same keys and values',
   eventKinds: EVENT_KINDS,
   create: () => checker(new Map(), new Map()),
 }
@@ -62,8 +61,8 @@ function checker(
           firsts.set(revision, { by: member, change })
           firsts.delete(revision - CHECKED_HISTORY)
         } else if (!isSame(first.change, change)) {
-          const detail = `revision ${revision} is not the same on ${first.by} and on ${member}`
-          found.push(createViolation(NAME, event, { members: [first.by, member], index, term, detail }))
+          const damage = { kind: 'data-differs', member, other: first.by, revision } as const
+          found.push(createViolation(NAME, event, { members: [first.by, member], index, term, damage }))
         }
       }
       return found
@@ -87,8 +86,8 @@ function compareWithPeers(
     if (server === null || server === own || !hasPeer(own, server) || !hasPeer(server, own)) continue
     const revision = differ(own.kv, server.kv)
     if (revision === null) continue
-    const detail = `revision ${revision} is not the same on ${name} and on ${event.member}`
-    return [createViolation(NAME, event, { members: [name, event.member], detail })]
+    const damage = { kind: 'data-differs', member: event.member, other: name, revision } as const
+    return [createViolation(NAME, event, { members: [name, event.member], damage })]
   }
   return []
 }

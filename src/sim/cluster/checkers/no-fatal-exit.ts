@@ -22,7 +22,6 @@ type ObservedKind = (typeof EVENT_KINDS)[number]
  */
 export const noFatalExitChecker: InvariantDefinition = {
   name: NAME,
-  description: 'no process exits with a fatal error while its disk is reliable',
   eventKinds: EVENT_KINDS,
   create: checker,
 }
@@ -40,7 +39,9 @@ function checker(): InvariantChecker<ObservedKind> {
           text.endsWith(TOO_MANY_LEARNERS) ||
           isCausedByFlags(event, sim)
         if (!isExpected)
-          found.push(createViolation(NAME, event, { members: [member], detail: `${member} died: ${text}` }))
+          found.push(
+            createViolation(NAME, event, { members: [member], damage: { kind: 'fatal-exit', member, text } }),
+          )
       }
       return found
     },

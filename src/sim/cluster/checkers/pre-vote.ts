@@ -28,7 +28,6 @@ const STEADY_TIMEOUTS = 3
  */
 export const preVoteChecker: InvariantDefinition = {
   name: NAME,
-  description: 'no member raises its term while a majority of the others hears from a leader',
   eventKinds: EVENT_KINDS,
   create: () => checker(new Map(), new Map(), new Map(), new Map()),
 }
@@ -95,9 +94,9 @@ function checker(
           if ((resumedAt.get(event.member) ?? 0) > steadySince) continue
           const leader = findStableLeader(event.member, event.at, steadySince, contacts, sim)
           if (leader === null) continue
-          const detail = `${event.member} campaigns for term ${event.term}, although a majority kept hearing from ${leader}`
+          const damage = { kind: 'leader-disrupted', member: event.member, term: event.term, leader } as const
           found.push(
-            createViolation(NAME, event, { members: [event.member, leader], term: event.term, detail }),
+            createViolation(NAME, event, { members: [event.member, leader], term: event.term, damage }),
           )
         }
       }

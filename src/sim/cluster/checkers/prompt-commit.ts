@@ -28,8 +28,6 @@ const MAX_DELAY_FRACTION = 1 / 20
  */
 export const commitLivenessChecker: InvariantDefinition = {
   name: NAME,
-  description:
-    'what a majority stores is committed within two election timeouts of an election, without a new write',
   eventKinds: EVENT_KINDS,
   create: () => checker(null, 0),
 }
@@ -73,8 +71,8 @@ function checker(start: Election | null, disturbed: SimMicros): InvariantChecker
         const index = healthy ? highestUncommittedIndex(election, voters, sim) : 0
         if (index > 0) {
           const { leader, term } = election
-          const detail = `entry ${index} is on a majority's disks, ${leader} has led term ${term} for two election timeouts, and has not committed it`
-          found.push(createViolation(NAME, event, { members: [leader], index, term, detail }))
+          const damage = { kind: 'commit-stalled', member: leader, index, term } as const
+          found.push(createViolation(NAME, event, { members: [leader], index, term, damage }))
         }
         if (healthy) election = null
       }

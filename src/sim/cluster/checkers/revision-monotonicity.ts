@@ -15,7 +15,6 @@ type ObservedKind = (typeof EVENT_KINDS)[number]
  */
 export const revisionMonotonicityChecker: InvariantDefinition = {
   name: NAME,
-  description: 'a member applies entries in order, and its revision never decreases',
   eventKinds: EVENT_KINDS,
   create: () => checker(new Map()),
 }
@@ -41,8 +40,15 @@ function checker(last: Map<string, Applied>): InvariantChecker<ObservedKind> {
         const step = revision - before.revision
         const isNext = index === before.index + 1 && step >= 0 && step <= 1
         if (isNext || (restored && index > before.index && step >= 0)) continue
-        const detail = `${member} ${restored ? 'restored' : 'applied'} entry ${index} at revision ${revision} after entry ${before.index} at revision ${before.revision}`
-        found.push(createViolation(NAME, event, { members: [member], index, term, detail }))
+        const damage = {
+          kind: 'out-of-order',
+          member,
+          index,
+          revision,
+          lastIndex: before.index,
+          lastRevision: before.revision,
+        } as const
+        found.push(createViolation(NAME, event, { members: [member], index, term, damage }))
       }
       return found
     },

@@ -6,6 +6,7 @@ import {
   type InvariantDefinition,
   type InvariantViolation,
 } from './checker.ts'
+import type { Damage } from '../../../model/invariants.ts'
 
 const NAME = 'state-machine-safety'
 const EVENT_KINDS = ['applied', 'snapshot-restored'] as const
@@ -17,7 +18,6 @@ type ObservedKind = (typeof EVENT_KINDS)[number]
  */
 export const stateMachineSafetyChecker: InvariantDefinition = {
   name: NAME,
-  description: 'no two members apply different entries at the same index',
   eventKinds: EVENT_KINDS,
   create: () => checker(new Map()),
 }
@@ -40,15 +40,26 @@ function checker(applied: Map<number, Applied>): InvariantChecker<ObservedKind> 
             applied.set(index, { term, revision, by: member })
             applied.delete(index - CHECKED_HISTORY)
           } else if (first.term !== term || first.revision !== revision) {
-            const detail = `at index ${index} ${first.by} applied an entry of term ${first.term} (revision ${first.revision}), ${member} one of term ${term} (revision ${revision})`
-            found.push(createViolation(NAME, event, { members: [first.by, member], index, term, detail }))
+            const both = { member, other: first.by, index }
+            const damage: Damage =
+              first.term === term
+                ? { kind: 'results-differ', ...both, revision, otherRevision: first.revision }
+                : { kind: 'entries-differ', ...both, term, otherTerm: first.term }
+            found.push(createViolation(NAME, event, { members: [first.by, member], index, term, damage }))
           }
         } else if (event.kind === 'snapshot-restored') {
           const { consistentIndex: index, term, revision, member } = event
           const first = applied.get(index)
           if (first === undefined || first.revision === revision) continue
-          const detail = `at index ${index} ${first.by} was at revision ${first.revision}, the snapshot that ${member} restored is at revision ${revision}`
-          found.push(createViolation(NAME, event, { members: [first.by, member], index, term, detail }))
+          const damage = {
+            kind: 'results-differ',
+            member,
+            other: first.by,
+            index,
+            revision,
+            otherRevision: first.revision,
+          } as const
+          found.push(createViolation(NAME, event, { members: [first.by, member], index, term, damage }))
         }
       }
       return found

@@ -11,6 +11,7 @@ import {
   type InvariantDefinition,
   type InvariantViolation,
 } from './checker.ts'
+import type { Damage } from '../../../model/invariants.ts'
 
 const NAME = 'strict-reconfig-check'
 const EVENT_KINDS = ['client-sent', 'proposed', 'configured'] as const
@@ -22,7 +23,6 @@ type ObservedKind = (typeof EVENT_KINDS)[number]
  */
 export const strictReconfigChecker: InvariantDefinition = {
   name: NAME,
-  description: 'an accepted membership change never makes a cluster lose its quorum',
   eventKinds: EVENT_KINDS,
   create: () => checker(new Map(), new Map()),
 }
@@ -58,9 +58,9 @@ function checker(
         } else if (event.kind === 'configured') {
           for (const one of accepted.values()) {
             if (!matchesEvent(one, event, sim)) continue
-            const detail = describeQuorumLoss(one, event, sim)
-            if (detail === null) continue
-            found.push(createViolation(NAME, event, { members: [one.by], index: event.index, detail }))
+            const damage = findQuorumLoss(one, event, sim)
+            if (damage === null) continue
+            found.push(createViolation(NAME, event, { members: [one.by], index: event.index, damage }))
             break
           }
         }
@@ -99,13 +99,13 @@ function subjectId(event: TraceEventOf<'configured'>, sim: Simulation): Id64 {
 }
 
 /**
- * Describes how a change lost a quorum that existed both when it was accepted and when it was applied, or returns null.
+ * Returns how a change lost a quorum that existed both when it was accepted and when it was applied, or null.
  */
-function describeQuorumLoss(
+function findQuorumLoss(
   one: AcceptedChange,
   event: TraceEventOf<'configured'>,
   sim: Simulation,
-): string | null {
+): Damage | null {
   const subject = subjectId(event, sim)
   const after =
     event.change === 'removed'
@@ -120,5 +120,13 @@ function describeQuorumLoss(
   const has = after.filter((id) => one.reached.includes(id) || now.includes(id)).length
   const [need, needs] = [quorumSize(one.voters.length), quorumSize(after.length)]
   if (had < need || has >= needs) return null
-  return `${one.by} reached ${had} of ${one.voters.length} voters, and accepted a change after which it reaches ${has} of ${after.length}, where ${needs} are needed`
+  return {
+    kind: 'quorum-lost',
+    member: one.by,
+    had,
+    before: one.voters.length,
+    has,
+    after: after.length,
+    needs,
+  }
 }

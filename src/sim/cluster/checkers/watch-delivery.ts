@@ -1,5 +1,5 @@
 import type { WatchResponse } from '../../../etcd/pb/rpcpb.ts'
-import { encodeUtf8, toBinaryString } from '../../../base/bytes.ts'
+import { decodeUtf8, encodeUtf8, fromBinaryString, toBinaryString } from '../../../base/bytes.ts'
 import { type WatchRequest, rangeEndForKeyOption } from '../../../model/input/client-request.ts'
 import { toKeyRange, type KeyRange } from '../../../etcd/mvcc/tree-index.ts'
 import type { MvccRevisionRow } from '../../../etcd/mvcc/revision.ts'
@@ -11,6 +11,7 @@ import {
   findStreamResponse,
   appliedKeyChanges,
 } from './checker.ts'
+import type { Damage } from '../../../model/invariants.ts'
 
 const NAME = 'watch-delivery'
 const EVENT_KINDS = ['applied', 'client-sent', 'client-done', 'client-retry', 'stream-response'] as const
@@ -22,7 +23,6 @@ type ObservedKind = (typeof EVENT_KINDS)[number]
  */
 export const watchDeliveryChecker: InvariantDefinition = {
   name: NAME,
-  description: 'a watch delivers every change once, in order, and none from before its start revision',
   eventKinds: EVENT_KINDS,
   create: () => checker(new Map(), new Map(), 0),
 }
@@ -83,10 +83,9 @@ function checker(
           watches.set(request, { ...watch, received, next: 0 })
           continue
         }
-        const problem = watch.next === 0 ? null : findViolation(response, watch, changes)
+        const damage = watch.next === 0 ? null : findDamage(event.client, response, watch, changes)
         watches.set(request, { ...advanceWatch(response, watch), received })
-        if (problem !== null)
-          found.push(createViolation(NAME, event, { members: [], detail: `${event.client} ${problem}` }))
+        if (damage !== null) found.push(createViolation(NAME, event, { members: [], damage }))
       }
       return found
     },
@@ -106,8 +105,13 @@ function toChangedKey(row: MvccRevisionRow): ChangedKey {
     : { key: toBinaryString(row.key), type: 'DELETE' }
 }
 
-/** Describes the violation in a watch response, as a phrase that follows the client's name, or returns null. */
-function findViolation({ events }: WatchResponse, watch: WatchState, changes: Changes): string | null {
+/** Returns what is wrong with a watch response, or null. */
+function findDamage(
+  client: string,
+  { events }: WatchResponse,
+  watch: WatchState,
+  changes: Changes,
+): Damage | null {
   let { next } = watch
   /** Keys seen so far for revision `next - 1`. A revision can change several keys. */
   const keys = new Set(watch.fragmentKeys)
@@ -115,14 +119,19 @@ function findViolation({ events }: WatchResponse, watch: WatchState, changes: Ch
     const at = kv.modRevision
     const key = toBinaryString(kv.key)
     const sameRevision = at === next - 1 && keys.size > 0 && !keys.has(key)
-    if (at < next && !sameRevision)
-      return `received revision ${at}, although it had already reached ${next - 1}`
+    if (at < next && !sameRevision) return { kind: 'watch-repeats', client, revision: at, reached: next - 1 }
     if (!sameRevision) keys.clear()
     keys.add(key)
     for (; next < at; next++) {
       const missed = changes.get(next)?.find((one) => matchesWatch(watch, one))
       if (missed !== undefined)
-        return `received revision ${at}, but missed that ${missed.key} changed at ${next}`
+        return {
+          kind: 'watch-skips',
+          client,
+          revision: at,
+          key: decodeUtf8(fromBinaryString(missed.key)),
+          missed: next,
+        }
     }
     next = at + 1
   }

@@ -254,7 +254,7 @@ describe('the checkers', () => {
         { id: 0, at: 0, seq: 1, cause: -1, kind: 'stopped', member: 'n1', why: 'fatal', text },
       ])
     expect(checkExit('panic: tocommit(9) is out of range')).toEqual([
-      'n1 died: panic: tocommit(9) is out of range',
+      'n1 exits with a fatal error. It logs “panic: tocommit(9) is out of range”.',
     ])
     expect(checkExit('failed to commit tx: write member/snap/db: no space left on device')).toEqual([])
   })

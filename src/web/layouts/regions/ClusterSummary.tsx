@@ -1,4 +1,4 @@
-import { Check, TriangleAlert } from 'lucide-react'
+import { TriangleAlert } from 'lucide-react'
 
 import { summarizeCluster } from '../../../model/frames/cluster-status.ts'
 import { isLeaderCutOff } from '../../../model/frames/reachability.ts'
@@ -10,62 +10,47 @@ import type { Translator } from '../../../i18n/translator.ts'
 import { useT } from '../../ui/kit/use-t.ts'
 import { useShortNames, useApp } from '../../session/session-context.tsx'
 import { termLineCssColor } from '../../ui/shared/term-colors.ts'
-import { ViolationIcon } from '../../ui/shared/ViolationIcon.tsx'
+import { InvariantList } from './InvariantList.tsx'
 import styles from './ClusterSummary.module.css'
 
-/** One line at the top of Details: the term, the leader, the quorum, the invariants and the revision. */
-export function ClusterSummary() {
+/** One line at the top of Details: the term, the leader, the quorum, the invariants and the revision. A compact one has only the last two. */
+export function ClusterSummary({ isCompact = false }: { readonly isCompact?: boolean }) {
   const t = useShortNames(useT())
   const cluster = useApp((state) => state.moment?.world.cluster ?? null)
   const [voters, quorum, tolerance] = useApp(({ moment }) => countVoters(moment?.world))
   const [leaderTerm, alone] = useApp(({ moment }) => leadership(moment?.world))
-  const violations = useApp((state) => state.moment?.world.violations.length ?? 0)
   const config = useApp(({ run }) => run.recording?.config ?? null)
   const off = config === null ? [] : getDisabledSafetyRules(config)
   if (cluster === null) return <div className={styles.summary} />
   return (
     <ul className={styles.summary} aria-label={t('shell.cluster')}>
-      <li className={styles.term}>
-        <i style={{ background: termLineCssColor(cluster.term) }} />
-        <b>{t('shell.term', { term: cluster.term })}</b>
-        <span>{formatLeaderLabel(cluster, leaderTerm, alone, t)}</span>
-      </li>
-      {off.length > 0 && (
-        <li>
-          <TriangleAlert size={15} strokeWidth={2.2} aria-hidden />
-          <b>{formatDisabledRules(off, t)[0]}</b>
-        </li>
-      )}
-      <li>
-        {cluster.joint !== null
-          ? t('shell.joint', { now: cluster.joint.incoming.length, old: cluster.joint.outgoing.length })
-          : t(tolerance < 0 ? 'shell.votersNoQuorum' : 'shell.votersCanLose', {
-              voters,
-              quorum,
-              n: tolerance,
-            })}
-      </li>
-      {violations > 0 ? (
-        <li>
-          <ViolationIcon /> <b>{t('shell.broken', { n: violations })}</b>
-        </li>
-      ) : cluster.checkers === null ? (
-        <li
-          title={t(
-            config?.logs !== undefined
-              ? 'shell.uncheckedLogs'
-              : config?.dataDirs === undefined
-                ? 'shell.uncheckedTampered'
-                : 'shell.uncheckedWhy',
+      {!isCompact && (
+        <>
+          <li className={styles.term}>
+            <i style={{ background: termLineCssColor(cluster.term) }} />
+            <b>{t('shell.term', { term: cluster.term })}</b>
+            <span>{formatLeaderLabel(cluster, leaderTerm, alone, t)}</span>
+          </li>
+          {off.length > 0 && (
+            <li>
+              <TriangleAlert size={15} strokeWidth={2.2} aria-hidden />
+              <b>{formatDisabledRules(off, t)[0]}</b>
+            </li>
           )}
-        >
-          {t('shell.unchecked')}
-        </li>
-      ) : cluster.checkers === 0 ? null : (
-        <li title={t('shell.invariantsHold', { n: cluster.checkers })}>
-          {/* With a safety rule off, the invariants hold only by luck, so omit the check mark. */}
-          {off.length === 0 && <Check size={15} strokeWidth={2.4} aria-hidden />}{' '}
-          {t(off.length === 0 ? 'shell.invariants' : 'shell.invariantsWatched', { n: cluster.checkers })}
+          <li>
+            {cluster.joint !== null
+              ? t('shell.joint', { now: cluster.joint.incoming.length, old: cluster.joint.outgoing.length })
+              : t(tolerance < 0 ? 'shell.votersNoQuorum' : 'shell.votersCanLose', {
+                  voters,
+                  quorum,
+                  n: tolerance,
+                })}
+          </li>
+        </>
+      )}
+      {cluster.checkers !== 0 && (
+        <li>
+          <InvariantList checkers={cluster.checkers} />
         </li>
       )}
       <li>{t('shell.revision', { n: cluster.revision })}</li>

@@ -63,7 +63,7 @@ export function SideBySideStages({ beside }: { readonly beside: SideBySideRun })
 }
 
 function RunPane({
-  summary: { name, note, hasViolation, rows },
+  summary: { name, note, violation, rows },
   isHidden,
   children,
 }: {
@@ -72,7 +72,6 @@ function RunPane({
   readonly isHidden: boolean
   readonly children: ReactNode
 }) {
-  const t = useT('sideBySide')
   // The outcome describes the end of the step, so it is hidden until then.
   const isAtStep = useStorySelector((now) => now.phase === 'here')
   return (
@@ -82,8 +81,8 @@ function RunPane({
       </h2>
       <div className={styles.stage}>{children}</div>
       <div className={styles.outcome} data-pending={!isAtStep || undefined}>
-        {hasViolation && (
-          <span role="img" aria-label={t('broken')} title={t('broken')}>
+        {violation !== null && (
+          <span role="img" aria-label={violation} title={violation}>
             <ViolationIcon size={24} />
           </span>
         )}

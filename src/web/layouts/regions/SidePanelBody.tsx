@@ -7,14 +7,20 @@ import { ClusterSummary } from '../deferred-app.ts'
 import styles from '../MainLayout.module.css'
 
 /** Content of the side panel: the cluster summary and the panel tabs. */
-export function SidePanelBody({ hasSummary }: { readonly hasSummary: boolean }) {
+export function SidePanelBody({
+  hasSummary,
+  isCompact = false,
+}: {
+  readonly hasSummary: boolean
+  readonly isCompact?: boolean
+}) {
   const hasMoment = useApp((state) => state.moment !== null)
   if (!hasMoment) return <div className={styles.panel} />
   return (
     <div className={styles.panel}>
       {hasSummary && (
-        <div className={styles.summary}>
-          <ClusterSummary />
+        <div className={styles.summary} data-compact={isCompact || undefined}>
+          <ClusterSummary isCompact={isCompact} />
         </div>
       )}
       <PanelSlot />

@@ -1,5 +1,5 @@
 /** The words of a row and of its milestones. Like a caption's, they are made from the milestones' facts. */
-import { formatCompletedUserAction, formatStorageText } from '../../../i18n/captions.ts'
+import { formatCompletedUserAction, formatStorageText, summarizeViolation } from '../../../i18n/captions.ts'
 import { codeTextPart, partsToPlainText, plainTextParts, type RichTextPart } from '../../../i18n/text-part.ts'
 import { clientDisplayName, createCatalogTranslator } from '../../../i18n/translator.ts'
 import { formatSeconds } from '../../../base/text.ts'
@@ -95,7 +95,9 @@ export function describeRow(row: ActivityRow, context: RowContext): RowText {
   }
   if (first.name === 'started' && outcome.name !== 'fatal-exit')
     return { title: formatHeadline(first, context), result: has('caught-up') ? t('caughtUp') : undefined }
-  return { title: formatHeadline(outcome, context), isAlert: row.kind === 'violation' }
+  const title = formatHeadline(outcome, context)
+  if (outcome.event.kind !== 'violation') return { title, isAlert: false }
+  return { title, reason: summarizeViolation(outcome.event.invariant, context.lang)[1], isAlert: true }
 }
 
 /** Describes an election that nobody has won. Rivals share one, so a rejection is that of the member in the title. */

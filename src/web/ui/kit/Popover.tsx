@@ -3,16 +3,18 @@ import { useState, type ComponentProps, type ReactElement, type ReactNode } from
 
 import { findOverlayContainer, getOverlayProps } from './overlay.ts'
 
-/** A non-modal popover that opens above the `trigger` button. Unlike a menu, it can hold any controls. */
+/** A non-modal popover that opens above or below the `trigger` button. Unlike a menu, it can hold any controls. */
 export function Popover({
   trigger,
   label,
+  side = 'top',
   align,
   className,
   children,
 }: {
   readonly trigger: ReactElement
   readonly label: string
+  readonly side?: 'top' | 'bottom'
   readonly align: 'start' | 'end'
   readonly className: string | undefined
   /** Renders the content, given a function that closes the popover. */
@@ -25,7 +27,7 @@ export function Popover({
       <RadixPopover.Trigger asChild ref={setButton}>
         {trigger}
       </RadixPopover.Trigger>
-      <PopoverContent opener={button} aria-label={label} side="top" align={align} className={className}>
+      <PopoverContent opener={button} aria-label={label} side={side} align={align} className={className}>
         {children(() => setOpen(false))}
       </PopoverContent>
     </RadixPopover.Root>

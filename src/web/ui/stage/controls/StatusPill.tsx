@@ -4,7 +4,7 @@ import { useShortNames, useCoarseWorld, useCapabilities } from '../../../session
 import { useLiveMode } from '../../kit/use-live-mode.ts'
 import { useT } from '../../kit/use-t.ts'
 import { termColorStyle } from '../../shared/term-colors.ts'
-import { ViolationIcon } from '../../shared/ViolationIcon.tsx'
+import { ViolationNote } from '../../shared/ViolationNote.tsx'
 import { useJoiningMembers } from '../use-joining-members.ts'
 import styles from './StatusPill.module.css'
 
@@ -15,7 +15,6 @@ import styles from './StatusPill.module.css'
 export function StatusPill({ className = '' }: { readonly className?: string | undefined }) {
   const t = useShortNames(useT('status'))
   const live = useLiveMode()
-  const shell = useT('shell')
   const world = useCoarseWorld()
   const { hidesHints } = useCapabilities()
   const joining = useJoiningMembers()
@@ -38,7 +37,6 @@ export function StatusPill({ className = '' }: { readonly className?: string | u
   const isOnlyLearnerCutOff =
     status === 'split' && sets.every((set) => set.connected.length === set.up.length)
   const term = world.members.find(({ name }) => name === leader)?.term ?? world.cluster.term
-  const { length: violations } = world.violations
   return (
     <>
       {status === 'no-quorum' && <div className={styles.frame} />}
@@ -55,9 +53,9 @@ export function StatusPill({ className = '' }: { readonly className?: string | u
         </p>
         {outgoing !== undefined && <small>{t('outgoing', { count: outgoing })}</small>}
         {countedBy !== null && <small>{t('countedBy', { name: countedBy })}</small>}
-        {violations > 0 && (
+        {world.violations.length > 0 && (
           <small className={styles.violations}>
-            <ViolationIcon /> {shell('broken', { n: violations })}
+            <ViolationNote violations={world.violations} />
           </small>
         )}
       </div>
