@@ -125,3 +125,20 @@ forEachInputDevice(0, ({ press }) => {
       .toMatch(/No: pre-vote rejected$/)
   })
 })
+
+test('after a replay of an early row, Back to now scrolls the list to its newest', async ({ page, site }) => {
+  await page.goto(site + PAUSED)
+  await waitForLeader(page)
+  await page.evaluate(async () => {
+    for (let i = 0; i < 12; i++)
+      for (const line of ['crash n1', 'wait 200ms', 'restart n1', 'wait 200ms'])
+        await window.etcdscope!.act(line)
+  })
+  const rows = page.locator('[data-row]')
+  await expect(rows.first()).not.toBeInViewport()
+  await rows.first().click()
+  await locateButton(page, 'Replay').click()
+  await expect(rows.last()).not.toBeInViewport()
+  await locateButton(page, 'Back to now').click()
+  await expect(rows.last()).toBeInViewport()
+})

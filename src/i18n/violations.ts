@@ -2,7 +2,7 @@
 import type { Damage, DamageFacts, InvariantName } from '../model/invariants.ts'
 import type { BrandedCaptionData, RichTextPart, StateClaimTemplate } from './text-part.ts'
 
-/** Each is a bold headline, and then the values that did not fit in it. */
+/** Each is a bold headline with the checker's values. Only an error message follows it. */
 export type DamageTexts = { readonly [K in keyof DamageFacts]: StateClaimTemplate<DamageFacts[K]> }
 
 export interface InvariantText {

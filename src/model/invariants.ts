@@ -41,12 +41,12 @@ export interface DamageFacts {
   'out-of-order': One & Numbers<'index' | 'revision' | 'lastIndex' | 'lastRevision'>
   'data-differs': Two & Numbers<'revision'>
   'watch-repeats': { readonly client: string } & Numbers<'revision' | 'reached'>
-  'watch-skips': { readonly client: string; readonly key: string } & Numbers<'revision' | 'missed'>
+  'watch-skips': { readonly client: string; readonly key: string } & Numbers<'missed'>
   'lease-revoked': { readonly lease: string }
-  'commit-stalled': One & Numbers<'index' | 'term'>
+  'commit-stalled': One & Numbers<'index'>
   'leader-alone': One & Numbers<'term'> & { readonly micros: SimMicros }
   'leader-disrupted': One & Numbers<'term'> & { readonly leader: Name }
-  'quorum-lost': One & Numbers<'had' | 'before' | 'has' | 'after' | 'needs'>
+  'quorum-lost': One & Numbers<'has' | 'voters' | 'needs'>
   'fatal-exit': One & { readonly text: string }
 }
 

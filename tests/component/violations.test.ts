@@ -5,7 +5,7 @@ import { expect, test } from 'vitest'
 import { encodeRecording } from '../../src/model/recording/recording-link.ts'
 import type { Recording } from '../../src/model/recording/recording.ts'
 import { openPage } from '../support/page/open-page.ts'
-import { clickButton, getNarration, pressOn, readStatuses } from '../support/page/user-actions.ts'
+import { clickButton, getNarration, openPanel, pressOn, readStatuses } from '../support/page/user-actions.ts'
 import { playStoryOrThrow } from '../support/play-story.ts'
 
 test('Figure 8 with its safety rule off: the invariant violation is shown, explained and rewound to its cause', async () => {
@@ -72,9 +72,21 @@ test('the row, Why?, the status and the list of invariants name the damage, and 
   await clickButton(page, /^Why\? Explain/)
   expect(page.getByRole('article')).toHaveTextContent(inFull)
   expect(readStatuses(page)).toMatch(inBrief)
-  await clickButton(page, /^Details/)
+  await openPanel(page, /^Console/)
   await clickButton(page, inBrief)
   expect(within(page.getByRole('dialog')).getAllByRole('listitem')[0]).toHaveTextContent(inBrief)
+})
+
+test('side by side, each run says what happens in it, and its violation begins with the damage', async () => {
+  const page = await openPage('#scene=rule-commit-own-term&step=4&motion=reduced')
+  const [without, withRule] = ['Without', 'With'].map((one) =>
+    page.getByRole('region', { name: `${one} the rule` }),
+  )
+  expect(without).toHaveTextContent('Without the rule a leader commits older terms’ entries by count')
+  expect(withRule).toHaveTextContent('With the rule a leader counts only entries of its own term')
+  expect(
+    within(without!).getByRole('img', { name: /^A leader lacked .* Invariant violated: / }),
+  ).toBeVisible()
 })
 
 /**

@@ -260,3 +260,32 @@ test('a replay leaves a fixed speed as it was, and Undo closes Why?', async () =
   await clickButton(page, 'Undo')
   expect(page.queryByRole('article')).toBeNull()
 })
+
+test('a click on the newest row offers Back to now', async () => {
+  const page = await openAfterFailover()
+  const now = page.api.state().at
+  await clickRow(page, /^put /)
+  expect(page.api.state().at).not.toBe(now)
+  await clickButton(page, 'Back to now')
+  expect(page.api.state().at).toBe(now)
+})
+
+test('Enter on Replay leaves the focus there, so that Tab reaches Why?', async () => {
+  const page = await openAfterFailover('#play=0')
+  await clickRow(page, /term 3/)
+  const replay = page.getByRole('button', { name: 'Replay' })
+  await pressOn(page, replay, '{Enter}')
+  await page.runFor(1000)
+  expect(replay).toHaveFocus()
+  await page.user.tab()
+  expect(page.getByRole('button', { name: /^Why\? Explain/ })).toHaveFocus()
+})
+
+test('a leader that has lost its quorum is not offered to be crashed for a vote', async () => {
+  const page = await openPage('#motion=reduced')
+  const findOffer = () => page.queryByRole('button', { name: /^Crash n3: can n1 be elected/ })
+  for (const line of ['crash n1', 'etcdctl --endpoints=n3 put a 1', 'wait 1s']) await runLine(page, line)
+  expect(findOffer()).not.toBeNull()
+  for (const line of ['crash n2', 'crash n4']) await runLine(page, line)
+  expect(findOffer()).toBeNull()
+})

@@ -300,6 +300,7 @@ export class Wal {
   /**
    * Starts the next segment with CRC, metadata and state records. It becomes durable with the next `sync`, which the
    * caller must do.
+   * DIFF(etcd): etcd syncs the full segment first, and the new one before it gets its name. Here one fsync covers both.
    */
   private cut(): number {
     const { seq, path } = this.tail

@@ -3,7 +3,7 @@ import type { Pos } from '../../model/position.ts'
 import type { SubmissionGrade, SubmittedRun } from '../../story/exercise.ts'
 import type { PlayedStory } from '../../story/story.ts'
 import type { Result } from '../../base/result.ts'
-import type { StoryErrorInfo } from '../../story/page/page.ts'
+import type { FailedRun, StoryErrorInfo } from '../../story/page/page.ts'
 import type { WorkerFeature } from '../../worker/query-handler.ts'
 import type { Recording } from '../../model/recording/recording.ts'
 
@@ -24,8 +24,11 @@ declare module '../../model/protocol/queries.ts' {
       request: { text: string; run: SubmittedRun | null }
       response: SubmissionGrade
     }
-    /** Plays a draft page and runs all of its checks. The response is the story, or its first error. */
-    'check-draft': { request: { text: string }; response: Result<PlayedStory, StoryErrorInfo> }
+    /** Plays a draft page and runs all of its checks. The response is the story, or its first error and the run in which that occurred. */
+    'check-draft': {
+      request: { text: string }
+      response: Result<PlayedStory, StoryErrorInfo & { failedAt?: FailedRun | undefined }>
+    }
   }
 }
 

@@ -361,6 +361,7 @@ export const picture = {
   apply: 'apply',
   commitMarker: 'committed',
   open: 'open',
+  closing: 'closes after its fsync',
   closed: 'closed',
   closedAt: (p: { bytes: number }) => `closed at ${formatInteger(p.bytes)} B`,
   notFlushed: 'not flushed yet',

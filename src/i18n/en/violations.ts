@@ -106,30 +106,30 @@ export const DAMAGE_TEXTS: DamageTexts = {
   'entry-missing': (d) =>
     b`${name(d.member)} leads ${termPart(d.leaderTerm)} without entry ${entry(d.index, d.term)}, which was committed.`,
   'entries-differ': (d) =>
-    p`${b`${name(d.other)} and ${name(d.member)} apply different entries at index ${d.index}.`} They are from ${termPart(d.otherTerm)} and ${termPart(d.term)}.`,
+    b`${name(d.other)} and ${name(d.member)} apply different entries at index ${d.index}, of terms ${d.otherTerm} and ${d.term}.`,
   'results-differ': (d) =>
-    p`${b`${name(d.other)} and ${name(d.member)} disagree after entry ${d.index}.`} They are at revisions ${d.otherRevision} and ${d.revision}.`,
+    b`${name(d.other)} and ${name(d.member)} disagree after entry ${d.index}: revisions ${d.otherRevision} and ${d.revision}.`,
   'write-unsafe': (d) => b`Entry ${entry(d.index, d.term)} was acknowledged, but no majority has it on disk.`,
   'stale-reply': (d) =>
-    p`${b`${codeTextPart(d.command)} gets a stale reply.`} It has revision ${d.revision}, after a client had seen revision ${d.seen}.`,
+    b`${codeTextPart(d.command)} gets a stale reply: revision ${d.revision}, after a client saw ${d.seen}.`,
   'out-of-order': (d) =>
-    p`${b`${name(d.member)} applies out of order.`} Entry ${d.index} at revision ${d.revision} follows entry ${d.lastIndex} at revision ${d.lastRevision}.`,
+    b`${name(d.member)} jumps from entry ${d.lastIndex} at revision ${d.lastRevision} to entry ${d.index} at revision ${d.revision}.`,
   'data-differs': (d) =>
     b`${name(d.other)} and ${name(d.member)} hold different data at revision ${d.revision}.`,
   'watch-repeats': (d) =>
-    p`${b`A watch goes back to revision ${d.revision}.`} It had already brought ${clientPart(d.client)} to revision ${d.reached}.`,
+    b`A watch takes ${clientPart(d.client)} back to revision ${d.revision}, after revision ${d.reached}.`,
   'watch-skips': (d) =>
-    p`${b`A watch misses the change of ${codeTextPart(d.key)} at revision ${d.missed}.`} It takes ${clientPart(d.client)} straight to revision ${d.revision}.`,
+    b`A watch never tells ${clientPart(d.client)} that ${codeTextPart(d.key)} changed at revision ${d.missed}.`,
   'lease-revoked': (d) =>
     b`Lease ${codeTextPart(abbreviateLeaseId(d.lease))} was revoked before its TTL ran out.`,
   'commit-stalled': (d) =>
-    p`${b`Entry ${d.index} stays uncommitted, although a majority has it.`} ${name(d.member)} has led ${termPart(d.term)} for two election timeouts.`,
+    b`${name(d.member)} leaves entry ${d.index} uncommitted, although a majority has it.`,
   'leader-alone': (d) =>
     b`${name(d.member)} still leads ${termPart(d.term)}, after ${formatLocalizedDuration(d.micros)} without a majority.`,
   'leader-disrupted': (d) =>
-    p`${b`${name(d.member)} starts ${termPart(d.term)} against a working leader.`} A majority kept hearing from ${name(d.leader)}.`,
+    b`${name(d.member)} starts ${termPart(d.term)}, although a majority still hears ${name(d.leader)}.`,
   'quorum-lost': (d) =>
-    p`${b`The change costs the cluster its majority.`} ${name(d.member)} reached ${d.had} of ${d.before} voters. Now it reaches ${d.has} of ${d.after}, and needs ${d.needs}.`,
+    b`The change loses the majority: ${name(d.member)} reaches ${d.has} of ${d.voters} voters, and needs ${d.needs}.`,
   'fatal-exit': (d) => p`${b`${name(d.member)} exits with a fatal error.`} It logs “${d.text}”.`,
 }
 

@@ -333,6 +333,7 @@ export const picture: Catalog<'picture'> = {
   apply: '应用',
   commitMarker: '已提交',
   open: '当前段',
+  closing: 'fsync 之后关闭',
   closed: '已关闭',
   closedAt: (p) => `${p.bytes} B 时关闭`,
   notFlushed: '尚未落盘',

@@ -97,28 +97,25 @@ const DAMAGE_TEXTS: DamageTexts = {
   'entry-missing': (d) =>
     b`${name(d.member)} 领导${termPart(d.leaderTerm)}，却没有已提交的条目 ${entry(d.index, d.term)}。`,
   'entries-differ': (d) =>
-    p`${b`${name(d.other)} 和 ${name(d.member)} 在索引 ${d.index} 应用了不同的条目。`}它们分别来自${termPart(d.otherTerm)} 和${termPart(d.term)}。`,
+    b`${name(d.other)} 和 ${name(d.member)} 在索引 ${d.index} 应用了不同的条目（任期 ${d.otherTerm} 和 ${d.term}）。`,
   'results-differ': (d) =>
-    p`${b`条目 ${d.index} 之后，${name(d.other)} 和 ${name(d.member)} 不一致了。`}修订号分别是 ${d.otherRevision} 和 ${d.revision}。`,
+    b`条目 ${d.index} 之后，${name(d.other)} 和 ${name(d.member)} 不一致了：修订号是 ${d.otherRevision} 和 ${d.revision}。`,
   'write-unsafe': (d) => b`条目 ${entry(d.index, d.term)} 已回复成功，却不在过半成员的磁盘上。`,
   'stale-reply': (d) =>
-    p`${b`${quote(d.command)}收到了过时的回复。`}它的修订号是 ${d.revision}，而此前已有客户端见过 ${d.seen}。`,
+    b`${quote(d.command)}收到了过时的回复：修订号 ${d.revision}，而此前已返回过 ${d.seen}。`,
   'out-of-order': (d) =>
-    p`${b`${name(d.member)} 没有按顺序应用。`}条目 ${d.lastIndex}（修订号 ${d.lastRevision}）之后是条目 ${d.index}（修订号 ${d.revision}）。`,
+    b`${name(d.member)} 从条目 ${d.lastIndex}（修订号 ${d.lastRevision}）跳到了条目 ${d.index}（修订号 ${d.revision}）。`,
   'data-differs': (d) => b`${name(d.other)} 和 ${name(d.member)} 在修订号 ${d.revision} 的数据不同。`,
-  'watch-repeats': (d) =>
-    p`${b`监听倒退到了修订号 ${d.revision}。`}${clientPart(d.client)}此前已经收到修订号 ${d.reached}。`,
-  'watch-skips': (d) =>
-    p`${b`监听漏掉了${quote(d.key)}在修订号 ${d.missed} 的改动。`}${clientPart(d.client)}直接收到了修订号 ${d.revision}。`,
+  'watch-repeats': (d) => b`${clientPart(d.client)}的监听从修订号 ${d.reached} 退回了 ${d.revision}。`,
+  'watch-skips': (d) => b`${clientPart(d.client)}的监听漏掉了${quote(d.key)}在修订号 ${d.missed} 的改动。`,
   'lease-revoked': (d) => b`租约 ${codeTextPart(abbreviateLeaseId(d.lease))} 的 TTL 还没用完，就被撤销了。`,
-  'commit-stalled': (d) =>
-    p`${b`过半成员都有条目 ${d.index}，它却一直没有提交。`}${name(d.member)} 领导${termPart(d.term)} 已有两个选举超时那么久。`,
+  'commit-stalled': (d) => b`过半成员都有条目 ${d.index}，${name(d.member)} 却一直没有提交它。`,
   'leader-alone': (d) =>
     b`${name(d.member)} 已有 ${formatLocalizedDuration(d.micros)}得不到过半响应，却还在领导${termPart(d.term)}。`,
   'leader-disrupted': (d) =>
-    p`${b`领导者一切正常，${name(d.member)} 却开始了${termPart(d.term)}。`}过半成员一直收得到 ${name(d.leader)} 的消息。`,
+    b`过半成员还收得到 ${name(d.leader)} 的消息，${name(d.member)} 却开始了${termPart(d.term)}。`,
   'quorum-lost': (d) =>
-    p`${b`这次变更让集群凑不够过半了。`}${name(d.member)} 原来连得上 ${d.before} 个投票成员中的 ${d.had} 个，现在是 ${d.after} 个中的 ${d.has} 个，而过半要 ${d.needs} 个。`,
+    b`变更后凑不够过半：${d.voters} 个投票成员里，${name(d.member)} 连得上 ${d.has} 个，需要 ${d.needs} 个。`,
   'fatal-exit': (d) => p`${b`${name(d.member)} 因致命错误退出。`}它报告“${d.text}”。`,
 }
 

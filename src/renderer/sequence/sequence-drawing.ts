@@ -35,11 +35,14 @@ export interface SequenceArrow {
 }
 
 /** Lists the arrows in view, in the order of sending. */
-export function listSequenceArrows({ data }: SequenceModel, frame: SequenceFrame): readonly SequenceArrow[] {
-  const { x, laneY, at, left, right } = frame
+export function listSequenceArrows(
+  { data, partitions }: SequenceModel,
+  frame: SequenceFrame,
+): readonly SequenceArrow[] {
+  const { x, at, left, right } = frame
   return data.flights.flatMap((flight): SequenceArrow[] => {
     if (flight.sent.at > frame.to || flightEnd(flight) < frame.from) return []
-    const whole = flightLine(flight, x, laneY)
+    const whole = flightLine(flight, frame, partitions)
     if (whole === null) return []
     const head = Math.min(x(at), right)
     const share = (px: number, instant: number) =>

@@ -43,7 +43,9 @@ export function buildSequenceLabels(
   const isNear = (from: number, to = from): boolean =>
     from <= end && x(to) > left - MARGIN && x(from) < right + MARGIN
   const flights = model.data.flights.flatMap((flight) => {
-    const line = isNear(flight.sent.at, flightEnd(flight)) ? flightLine(flight, x, laneY) : null
+    const line = isNear(flight.sent.at, flightEnd(flight))
+      ? flightLine(flight, frame, model.partitions)
+      : null
     return line === null ? [] : [{ flight, line }]
   })
   const requests: LabelRequest[] = []

@@ -69,7 +69,7 @@ test('a partition span lasts until the next partition or heal', () => {
   expect(partitionSeparates(spans[1]!.groups, 'n2', 'n3')).toBe(true)
 })
 
-test('a dropped message ends partway', () => {
+test('a dropped message ends at its wall or just short of its receiver, and never on another lane', () => {
   const flight = (type: Flight['type'], dropped: Flight['dropped']): Flight => ({
     id: 1,
     type,
@@ -89,7 +89,26 @@ test('a dropped message ends partway', () => {
     dropped,
     delayed: false,
   })
-  const laneY = (name: string): number => (name === 'n1' ? 0 : 20)
-  const line = flightLine(flight('MsgVote', { at: 50, why: 'cut' }), (at) => at, laneY)
-  expect(line).toEqual({ x1: 0, y1: 0, x2: 50, y2: 10 })
+  const lost = flight('MsgVote', { at: 50, why: 'cut' })
+  const lanes = [1, 2, 3, 4].map((i) => ({ name: `n${i}`, label: '', isClient: false, y: 20 * i }))
+  const frame = { x: (at: number) => at, laneY: (name: string) => 20 * Number(name[1]), pitch: 20, lanes }
+  expect(flightLine(lost, frame, [])).toEqual({ x1: 0, y1: 20, x2: 50, y2: 33 })
+  expect(flightLine({ ...lost, to: 'n3' }, frame, [])?.y2).toBe(53)
+  expect(flightLine({ ...lost, from: 'n3', to: 'n1' }, frame, [])?.y2).toBe(27)
+  const partitions = [
+    {
+      from: 0,
+      to: Infinity,
+      groups: [
+        ['n1', 'n2'],
+        ['n3', 'n4'],
+      ],
+    },
+  ]
+  for (const [from, to] of [
+    ['n1', 'n3'],
+    ['n1', 'n4'],
+    ['n4', 'n1'],
+  ] as const)
+    expect(flightLine({ ...lost, from, to }, frame, partitions)?.y2).toBe(50)
 })

@@ -14,6 +14,7 @@ import { MAX_PAGE_LENGTH } from '../../model/story-limits.ts'
 import {
   NO_CAPTION_ERROR,
   StoryError,
+  type FailedRun,
   type ParsedStoryPage,
   type StoryErrorInfo,
 } from '../../story/page/page.ts'
@@ -83,6 +84,7 @@ export interface ParsedStory {
 /** A failed story: its first error and the captions played before it. */
 export interface StoryFailure {
   readonly fault: StoryErrorInfo
+  readonly failedAt?: FailedRun | undefined
   readonly captions: readonly PlayedStoryCaption[]
 }
 
@@ -154,8 +156,8 @@ export function playParsedStory(
   for (const [i, value] of values.entries()) {
     const story = playCheckedText(defined(variants[i], 'every value has a story'), { ...options, limits })
     if (!story.ok) {
-      const { fault, captions } = story.error
-      return err({ fault: { ...fault, text: nameSliderValue(name, value, fault.text) }, captions })
+      const { fault } = story.error
+      return err({ ...story.error, fault: { ...fault, text: nameSliderValue(name, value, fault.text) } })
     }
     played.push({ value, label: fillInSliderValue(label, name, value), story: story.value })
   }
@@ -235,6 +237,7 @@ function playVariant(
       if (!(error instanceof StoryError)) throw error
       const failure = {
         fault: error.info,
+        failedAt: error.failedAt,
         captions: [...captions]
           .map(([index, moment]) => toPlayedCaption(outline, index, moment, 0))
           .filter(({ line }) => line < error.line),
@@ -389,7 +392,14 @@ function recordSolution(
 /** Throws a `StoryError` for the first command that has not ended as its line expects. */
 function verifyCommands(runs: readonly PlaythroughResult[]): void {
   const [mistake] = runs.flatMap((run) => run.mistake ?? []).toSorted((a, b) => a.line - b.line)
-  if (mistake !== undefined) throw new StoryError(mistake.line, mistake.text)
+  const run = runs.find((one) => one.mistake === mistake)
+  if (mistake === undefined || run === undefined) return
+  const error = new StoryError(mistake.line, mistake.text)
+  error.failedAt = {
+    recording: run.recording,
+    pos: run.lines.find(({ line }) => line === mistake.line)?.to ?? run.ends,
+  }
+  throw error
 }
 
 /**

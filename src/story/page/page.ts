@@ -1,4 +1,6 @@
 import type { Lang } from '../../base/lang.ts'
+import type { Pos } from '../../model/position.ts'
+import type { Recording } from '../../model/recording/recording.ts'
 
 /**
  * An inline span of text on a story page. A `placeholder` span is a placeholder such as `{leader}`, filled in from the run.
@@ -93,6 +95,12 @@ export interface StoryErrorInfo {
   readonly text: string
 }
 
+/** A story's run up to where one of its lines has failed. */
+export interface FailedRun {
+  readonly recording: Recording
+  readonly pos: Pos
+}
+
 export const NO_CAPTION_ERROR: StoryErrorInfo = {
   line: 1,
   text: 'the story has no caption: write a paragraph after a block that begins with ```lab',
@@ -106,6 +114,9 @@ export function formatStoryError({ line, text }: StoryErrorInfo): string {
 /** Thrown while parsing or playing a story, and caught at the entry points. Any such error aborts the whole story. */
 export class StoryError extends Error {
   readonly line: number
+
+  /** The state of the run in which the line has failed, if it had begun. */
+  failedAt?: FailedRun
 
   constructor(line: number, text: string) {
     super(text)

@@ -212,6 +212,18 @@ test('the client form sends to the leader and reports a missing key', async () =
   expect(session.store.getState().view.clientForm).toMatchObject({ verb: 'put', key: '', value: '' })
 })
 
+test('a notice that there is no leader ends when one is elected', async () => {
+  const session = await started({ at: seconds(3) })
+  await session.runLine('crash leader', false)
+  session.play()
+  session.showNotice('error', 'there is no leader now', { lacks: 'leader' })
+  for (let i = 0; i < 100 && world(session)?.cluster.leader === null; i++) {
+    expect(session.store.getState().notice).not.toBeNull()
+    await watch(session, 1, 50)
+  }
+  expect(session.store.getState().notice).toBeNull()
+})
+
 test('playback pauses with a notice at the maximum run length', async () => {
   const session = await started({
     recording: ALONE,

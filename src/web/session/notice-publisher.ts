@@ -62,10 +62,12 @@ export class NoticePublisher {
 }
 
 /**
- * Returns whether a notice is stale because the user has since acted or moved to another moment. A new epoch proves
- * neither: opening a member and pausing fast playback both reload the same moment.
+ * Returns whether a notice is stale because the user has since acted or moved to another moment, or because it has become
+ * false. A new epoch proves none of that: opening a member and pausing fast playback both reload the same moment.
  */
 function isStale(notice: Notice, before: PlaybackSnapshot, now: PlaybackSnapshot): boolean {
+  if (notice.lacks !== undefined && now.moment !== before.moment && hasRole(now.moment, notice.lacks))
+    return true
   if (notice.continues !== undefined && now.route !== before.route) return true
   // Loading the URL's own run clears the last action.
   if (notice.continues !== undefined || staysUntilAction(notice))
@@ -74,6 +76,10 @@ function isStale(notice: Notice, before: PlaybackSnapshot, now: PlaybackSnapshot
   const hasMoved = comparePos(before.pos, now.pos) !== 0
   if (now.run.recording !== before.run.recording || (now.mode === 'scrubbing' && hasMoved)) return true
   return before.mode === 'paused' && now.mode === 'paused' && hasMoved
+}
+
+function hasRole(moment: AppState['moment'], wanted: Notice['lacks']): boolean {
+  return moment?.world.members.some(({ status, role }) => status === 'running' && role === wanted) === true
 }
 
 /** An invalid URL and a replay mismatch are reported until the user's first action. */

@@ -58,7 +58,7 @@ export interface Session
   showNotice(
     tone: 'error' | 'info',
     text: string,
-    more?: Pick<Notice, 'continues' | 'explanation' | 'staysUntilAction'>,
+    more?: Pick<Notice, 'continues' | 'explanation' | 'lacks' | 'staysUntilAction'>,
   ): void
   showError(error: UserError): void
   dismissNotice(): void

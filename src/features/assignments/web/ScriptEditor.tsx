@@ -174,7 +174,8 @@ async function completionsAt(
 }
 
 /**
- * Status strip of the script editor. Simulates the script once typing pauses and loads the moment of the caret's line onto the stage.
+ * Status strip of the script editor. Simulates the script once typing pauses and loads the moment of the caret's line onto the stage,
+ * or the one at which a line has failed.
  */
 export function ScriptEditorStrip() {
   const t = useT('authoring')
@@ -220,6 +221,12 @@ export function ScriptEditorStrip() {
       clearTimeout(timer)
     }
   }, [session, preview, isFresh, lineOffset])
+  const failedAt = isFresh && result?.ok === false ? result.error.failedAt : undefined
+  useEffect(() => {
+    if (failedAt === undefined) return
+    session.pause()
+    void session.load(failedAt.recording, failedAt.pos)
+  }, [session, failedAt])
   const page = story === null || story.steps.length === 0 ? null : addStoryVersion(text, story.version)
   const studentPage = useMemo(() => createStudentCopy(page ?? '').text, [page])
   // The page may have more front matter than the typed text, whose line numbers the author sees.

@@ -1,6 +1,6 @@
 import { ok, err, type Result } from '../../../base/result.ts'
 import { gradeExerciseAttempt } from '../../../sim/story/grade-run.ts'
-import { parseStory, playStory } from '../../../sim/story/play-story.ts'
+import { parseStory, playParsedStory } from '../../../sim/story/play-story.ts'
 import { summarizeAssignmentAttempt } from './summarize-attempt.ts'
 import type { AssignmentSolutionSummary } from '../model/solution-summary.ts'
 import { formatStoryError } from '../../../story/page/page.ts'
@@ -19,8 +19,12 @@ export const handleSummarizeAttempt: QueryHandler<'summarize-attempt'> = (query)
 export const handleGradeAttempt: QueryHandler<'grade-attempt'> = ({ text, run }) =>
   gradeExerciseAttempt(text, run)
 
-export const handleCheckDraft: QueryHandler<'check-draft'> = ({ text }) =>
-  ok(playStory(text, { seed: 1, untrusted: true, verify: true, checksText: true }))
+export const handleCheckDraft: QueryHandler<'check-draft'> = ({ text }) => {
+  const parsed = parseStory(text, true)
+  if (!parsed.ok) return ok(parsed)
+  const played = playParsedStory(parsed.value, { seed: 1, untrusted: true, verify: true, checksText: true })
+  return ok(played.ok ? played : err({ ...played.error.fault, failedAt: played.error.failedAt }))
+}
 
 function summarizeSubmission({
   text,

@@ -19,7 +19,11 @@ import { type LivePiece, type WalPicture } from './picture.ts'
 type File = LivePiece<'file'>
 
 /** A padlock around the origin, 24 units high. */
-const LOCK = { body: 'M-9-2H9V12H-9Z', shackle: 'M-5-2V-6a5 5 0 0 1 10 0V-2' }
+const LOCK = {
+  body: 'M-9-2H9V12H-9Z',
+  shackle: 'M-5-2V-6a5 5 0 0 1 10 0V-2',
+  openShackle: 'M5-2V-7a5 5 0 0 1 10 0V-4',
+}
 /** In pixels: the least width of a gauge whose limit is named as such, and of one that has a handle at all. */
 const MIN_GAUGE_WIDTH = { labeled: 200, handle: 110 }
 /** The pixels from which a new file slides in, and the width to which a purged one shrinks. */
@@ -143,8 +147,9 @@ function stateMarks(file: File, picture: WalPicture): readonly Mark[] {
   const [x, y, size] = [pose.x + pose.width - NAME.indent, pose.y - NAME.rise, geometry.labelSize]
   const room = x - measureNameEnd(file, picture) - NAME.gap
   const style = { x, y, size, fill: 'i2', anchor: 'end' } as const
+  const isSyncing = awaitsFsync(file, picture)
   if (pose.open <= 0.5) {
-    const lock = transformMarks(padlockMarks(`${id}:closed`), {
+    const lock = transformMarks(padlockMarks(`${id}:closed`, isSyncing), {
       x: x - 0.4 * size,
       y: y - 0.4 * size,
       scale: size / 26,
@@ -153,7 +158,8 @@ function stateMarks(file: File, picture: WalPicture): readonly Mark[] {
     const fate = pose.released > 0.5 ? [t('fileReleased')] : isNeeded ? [t('fileNeeded')] : []
     const isLast = geometry.isSimple && geometry.gaugeHeight > 0 && view.wal.segments.at(-2) === file.segment
     const bytes = isLast && pose.bytes >= view.wal.segmentBytes ? [t('closedAt', file.segment)] : []
-    const label = factLabel(`${id}:state`, [...fate, ...bytes, t('closed')], room - size, {
+    const texts = isSyncing ? [t('closing'), t('syncing'), 'fsync'] : [...fate, ...bytes, t('closed')]
+    const label = factLabel(`${id}:state`, texts, room - size, {
       ...style,
       x: x - 1.1 * size,
     })
@@ -164,7 +170,6 @@ function stateMarks(file: File, picture: WalPicture): readonly Mark[] {
       ? []
       : fadeMarks([...label, ...lock], (1 - 2 * pose.open) * (1 - 2 * pose.purgeable))
   }
-  const isSyncing = picture.cells.some((cell) => cell.file === file && cell.pose.hatch > 0.5)
   const texts = view.ignoresFsync
     ? [t('fsyncOff')]
     : isSyncing
@@ -174,10 +179,18 @@ function stateMarks(file: File, picture: WalPicture): readonly Mark[] {
   return factLabel(`${id}:state`, texts, room, { ...style, fill, opacity: 2 * pose.open - 1 })
 }
 
-function padlockMarks(id: string): readonly Mark[] {
+/** Returns whether a file has entries that an fsync has yet to cover. etcd closes a full file only after that. */
+function awaitsFsync(file: File, { cells, view }: WalPicture): boolean {
+  return !view.ignoresFsync && cells.some((cell) => cell.file === file && cell.pose.hatch > 0.5)
+}
+
+function padlockMarks(id: string, isOpen: boolean): readonly Mark[] {
   return [
     shapeMark(id, LOCK.body, { fill: 'i2' }),
-    shapeMark(`${id}:shackle`, LOCK.shackle, { stroke: 'i2', width: STROKE.heavy }),
+    shapeMark(`${id}:shackle`, isOpen ? LOCK.openShackle : LOCK.shackle, {
+      stroke: 'i2',
+      width: STROKE.heavy,
+    }),
   ]
 }
 
@@ -226,15 +239,19 @@ function gaugeMarks({ id, pose, segment }: File, { context, view, geometry }: Wa
   ]
 }
 
-/** At a rotation, a lid slides over the full file and a lock drops onto it. Both fade as the next file opens. */
-function lockMarks({ id, segment, pose }: File, { transitions }: WalPicture): readonly Mark[] {
+/** At a rotation, a lid slides over the full file and a lock drops onto it, open until the fsync. Both fade as the next file opens. */
+function lockMarks(file: File, picture: WalPicture): readonly Mark[] {
+  const { id, segment, pose } = file
   if (segment.state === 'open') return []
-  const closing = transitions.findLast(
+  const closing = picture.transitions.findLast(
     ({ before, phases }) => phases.has('close') && before.wal.segments.at(-1)?.name === segment.name,
   )
   const dropped = closing?.phases.get('close') ?? 1
   const center = boxCenter(pose)
-  const lock = [shapeMark(`${id}:lock:disc`, circlePath(20), { fill: 'bg2' }), ...padlockMarks(`${id}:lock`)]
+  const lock = [
+    shapeMark(`${id}:lock:disc`, circlePath(20), { fill: 'bg2' }),
+    ...padlockMarks(`${id}:lock`, awaitsFsync(file, picture)),
+  ]
   const lid = boxPath({ ...pose, width: pose.width * easeCubicInOut(clamp(2 * dropped)) }, RADIUS.card)
   const marks = [
     ...fadeMarks([shapeMark(`${id}:lid`, lid, { fill: 'i2' })], 0.35 * Math.ceil(dropped)),

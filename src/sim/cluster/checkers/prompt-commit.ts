@@ -71,7 +71,7 @@ function checker(start: Election | null, disturbed: SimMicros): InvariantChecker
         const index = healthy ? highestUncommittedIndex(election, voters, sim) : 0
         if (index > 0) {
           const { leader, term } = election
-          const damage = { kind: 'commit-stalled', member: leader, index, term } as const
+          const damage = { kind: 'commit-stalled', member: leader, index } as const
           found.push(createViolation(NAME, event, { members: [leader], index, term, damage }))
         }
         if (healthy) election = null

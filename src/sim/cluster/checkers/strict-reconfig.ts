@@ -120,13 +120,5 @@ function findQuorumLoss(
   const has = after.filter((id) => one.reached.includes(id) || now.includes(id)).length
   const [need, needs] = [quorumSize(one.voters.length), quorumSize(after.length)]
   if (had < need || has >= needs) return null
-  return {
-    kind: 'quorum-lost',
-    member: one.by,
-    had,
-    before: one.voters.length,
-    has,
-    after: after.length,
-    needs,
-  }
+  return { kind: 'quorum-lost', member: one.by, has, voters: after.length, needs }
 }

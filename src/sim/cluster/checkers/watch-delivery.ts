@@ -128,7 +128,6 @@ function findDamage(
         return {
           kind: 'watch-skips',
           client,
-          revision: at,
           key: decodeUtf8(fromBinaryString(missed.key)),
           missed: next,
         }

@@ -21,6 +21,8 @@ export function ClusterSummary({ isCompact = false }: { readonly isCompact?: boo
   const [leaderTerm, alone] = useApp(({ moment }) => leadership(moment?.world))
   const config = useApp(({ run }) => run.recording?.config ?? null)
   const off = config === null ? [] : getDisabledSafetyRules(config)
+  // A violation needs the whole second line.
+  const isViolated = useApp(({ moment }) => (moment?.world.violations.length ?? 0) > 0)
   if (cluster === null) return <div className={styles.summary} />
   return (
     <ul className={styles.summary} aria-label={t('shell.cluster')}>
@@ -31,7 +33,7 @@ export function ClusterSummary({ isCompact = false }: { readonly isCompact?: boo
             <b>{t('shell.term', { term: cluster.term })}</b>
             <span>{formatLeaderLabel(cluster, leaderTerm, alone, t)}</span>
           </li>
-          {off.length > 0 && (
+          {off.length > 0 && !isViolated && (
             <li>
               <TriangleAlert size={15} strokeWidth={2.2} aria-hidden />
               <b>{formatDisabledRules(off, t)[0]}</b>
@@ -53,7 +55,7 @@ export function ClusterSummary({ isCompact = false }: { readonly isCompact?: boo
           <InvariantList checkers={cluster.checkers} />
         </li>
       )}
-      <li>{t('shell.revision', { n: cluster.revision })}</li>
+      {!isViolated && <li>{t('shell.revision', { n: cluster.revision })}</li>}
     </ul>
   )
 }

@@ -32,7 +32,7 @@ export interface StepOffset {
 export function timeBeats(step: Step, viewMs: Pacing['viewMs']): readonly number[] {
   const durations = step.beats.map(({ until, minMs, maxMs }: Beat, i) => {
     const pacedMs = viewMs(until) - viewMs(startOfBeat(step, i))
-    return Math.min(maxMs, Math.max(minMs, pacedMs))
+    return Math.min(maxMs, Math.max(minMs, (step.slowdown ?? 1) * pacedMs))
   })
   const totalMs = sum(durations)
   // The caption stays during a rest on the result, unless a subcaption takes the reader's attention.

@@ -26,6 +26,8 @@ export interface Step extends StepSpan {
   readonly hasHolds: boolean
   /** The IDs of the activities that it replays. */
   readonly replayed?: ReadonlySet<number>
+  /** The factor on the time that its beats take at the automatic pace. */
+  readonly slowdown?: number
   /** Whether the motion lasts until its caption has been read, so that the next step can follow without a rest. */
   readonly isContinuous: boolean
   /** Whether it rests even with nothing left to read, because the next step does not show its result. */

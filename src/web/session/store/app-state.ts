@@ -317,6 +317,8 @@ export interface Notice {
   readonly offersReset?: true
   /** Set if the notice stays until the user acts or dismisses it. */
   readonly staysUntilAction?: true
+  /** Set if the notice says that no member has this role, so that it ends when one has. */
+  readonly lacks?: 'leader' | 'follower'
   /** The story and step that the notice's Continue button opens. */
   readonly continues?: StoryBookmark
 }

@@ -16,7 +16,7 @@ import { useWhyCard } from '../shared/why-context.tsx'
 import { useWhatIf } from '../what-if/use-what-if.ts'
 import { listGoneLines, WhatIfBanner } from '../what-if/WhatIfNotes.tsx'
 import styles from './ActivityList.module.css'
-import { goBackToNow, goToMilestone } from './row-actions.ts'
+import { goBackToNow, goToMilestone, replayRow } from './row-actions.ts'
 import { QueuedRow, selectQueuedCommands } from './QueuedRow.tsx'
 import { Row } from './Row.tsx'
 import { type ActivityListState, useActivityList } from './use-activity-list.ts'
@@ -33,6 +33,8 @@ export function ActivityList({ onClose }: { readonly onClose?: () => void }) {
   const state = useActivityList()
   const why = useWhyCard()
   const whatIf = useWhatIf()
+  const { isProjected } = useCapabilities()
+  const hasLeftBranch = useApp(({ run }) => run.hasLeftBranch)
   const region = useRef<HTMLElement>(null)
   useEffect(() => () => session.setView({ pointedRow: null }), [session])
   const backToNow = (): void => {
@@ -73,18 +75,22 @@ export function ActivityList({ onClose }: { readonly onClose?: () => void }) {
       </div>
       {whatIf !== null && <WhatIfBanner whatIf={whatIf} />}
       {state !== null && <Rows {...state} />}
+      {/* A projector's caption has no room for this note. */}
+      {isProjected && hasLeftBranch && <p className={styles.note}>{t('timeline.leftBranch')}</p>}
     </section>
   )
 }
 
-function Rows({ rows, reached, current, world, at }: ActivityListState) {
+function Rows({ rows, reached, current, isInPast, world, at }: ActivityListState) {
   const t = useT()
   const session = useSession()
   const stage = useApp(({ view }) => view.stage)
   const { hidesHints } = useCapabilities()
   const queued = useApp(selectQueuedCommands)
   const scroller = useRef<HTMLDivElement>(null)
-  const handlers = useSteadyScroll(scroller)
+  const whatIf = useWhatIf()
+  const lastAction = useApp(({ run }) => run.lastAction)
+  const handlers = useSteadyScroll(scroller, isInPast, lastAction ?? whatIf?.change)
   const replayed = useStepSelector(({ context: { sequence } }) =>
     sequence?.kind === 'replay' ? sequence.row : null,
   )
@@ -92,7 +98,16 @@ function Rows({ rows, reached, current, world, at }: ActivityListState) {
   const [chosen, choose] = useState<{ readonly row: number; readonly at: number } | null>(null)
   const isPlaying = useIsPlaying()
   const isOnChoice = useApp(({ moment }) => moment?.pos.at === chosen?.at) && !isPlaying
-  const open = replayed ?? (isOnChoice ? chosen?.row : current)
+  // A replay first rewinds to before its row, which must not close and take the focus from its button.
+  const [rewinding, setRewinding] = useState<number | null>(null)
+  const replay = useCallback(
+    (row: ActivityRow): void => {
+      setRewinding(row.id)
+      void replayRow(session, row).finally(() => setRewinding(null))
+    },
+    [session],
+  )
+  const open = rewinding ?? replayed ?? (isOnChoice ? chosen?.row : current)
   const { close: closeWhy } = useWhyCard()
   const go = useCallback(
     (row: ActivityRow, milestone: Milestone): void => {
@@ -113,7 +128,6 @@ function Rows({ rows, reached, current, world, at }: ActivityListState) {
   const count = Math.max(0, first) + PAGE + more.later - start
   const tabStop = rows[openIndex] ?? rows.at(-1)
   const context = { lang: t.lang, stage, hidesHints, world, at }
-  const whatIf = useWhatIf()
   const differences = whatIf?.report.differences.filter(({ beginsAt }) => beginsAt < whatIf.validUntil) ?? []
   const byRow = new Map(differences.map((one) => [one.row, one]))
   const gone = whatIf === null ? [] : listGoneLines(whatIf, context)
@@ -144,6 +158,7 @@ function Rows({ rows, reached, current, world, at }: ActivityListState) {
               difference={byRow.get(row.id)}
               isFirstDifference={differences[0]?.row === row.id}
               onGo={go}
+              onReplay={replay}
             />,
           ])}
         {start + count >= rows.length && listGoneBefore(rows.length)}

@@ -13,10 +13,10 @@ import styles from './ActivityList.module.css'
 import { findRowSymbol } from './row-symbol.ts'
 import { describeRow, listRowLines, type RowContext } from './row-text.ts'
 import { RowSummary } from './RowSummary.tsx'
-import { RowTools } from './RowTools.tsx'
+import { RowTools, type RowToolsProps } from './RowTools.tsx'
 import { StretchDetails } from './StretchDetails.tsx'
 
-interface RowProps {
+interface RowProps extends Pick<RowToolsProps, 'onGo' | 'onReplay'> {
   readonly row: ActivityRow
   readonly context: RowContext
   /** The trace ID of the latest milestone up to the playhead. */
@@ -26,7 +26,6 @@ interface RowProps {
   /** In a what-if, how it differs from the original, and whether it is the first to do so. */
   readonly difference: RunDifference | undefined
   readonly isFirstDifference: boolean
-  readonly onGo: (row: ActivityRow, milestone: Milestone) => void
 }
 
 /** An open row has this many of its latest lines, and more on request. */
@@ -81,7 +80,7 @@ export const Row = memo(function Row(props: RowProps) {
   )
 }, isSameRow)
 
-function RowDetails({ row, context, reached, onGo }: RowProps) {
+function RowDetails({ row, context, reached, onGo, onReplay }: RowProps) {
   const t = useT()
   const [limit, setLimit] = useState(LINES)
   const found = listRowLines(row, context, limit + 1)
@@ -113,7 +112,7 @@ function RowDetails({ row, context, reached, onGo }: RowProps) {
           ))}
         </div>
       )}
-      <RowTools row={row} view={context.stage} onGo={onGo} />
+      <RowTools row={row} view={context.stage} onGo={onGo} onReplay={onReplay} />
     </>
   )
 }

@@ -3,24 +3,24 @@ import { RotateCcw } from 'lucide-react'
 import type { Milestone } from '../../../model/activities/activity.ts'
 import type { ActivityRow } from '../../../model/activities/rows.ts'
 import type { View } from '../../../model/view.ts'
-import { useCapabilities, useSession } from '../../session/session-context.tsx'
+import { useCapabilities } from '../../session/session-context.tsx'
 import controls from '../kit/controls.module.css'
 import { useT } from '../kit/use-t.ts'
 import { useWhyCard } from '../shared/why-context.tsx'
 import { findRowChange, WhatIfLink } from '../what-if/WhatIfLink.tsx'
 import styles from './ActivityList.module.css'
-import { findMilestoneToExplain, replayRow } from './row-actions.ts'
+import { findMilestoneToExplain } from './row-actions.ts'
 
 export interface RowToolsProps {
   readonly row: ActivityRow
   readonly view: View
   readonly onGo: (row: ActivityRow, milestone: Milestone) => void
+  readonly onReplay: (row: ActivityRow) => void
 }
 
 /** An open row's what-if, *Replay* and *Why?*. An exercise has no *Why?* here, because that may be its answer. */
-export function RowTools({ row, view, onGo }: RowToolsProps) {
+export function RowTools({ row, view, onGo, onReplay }: RowToolsProps) {
   const t = useT()
-  const session = useSession()
   const why = useWhyCard()
   const { hidesHints } = useCapabilities()
   const explain = (): void => {
@@ -34,7 +34,7 @@ export function RowTools({ row, view, onGo }: RowToolsProps) {
         <WhatIfLink change={findRowChange(row)} />
       </div>
       <div className={styles.tools}>
-        <button type="button" className={controls.quiet} onClick={() => void replayRow(session, row)}>
+        <button type="button" className={controls.quiet} onClick={() => onReplay(row)}>
           <RotateCcw size={14} aria-hidden />
           {t('activities.replay')}
         </button>

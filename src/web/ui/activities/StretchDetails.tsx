@@ -23,11 +23,11 @@ export function StretchDetails({
   stretch,
   context,
   onGo,
-}: {
+  onReplay,
+}: Pick<RowToolsProps, 'onGo' | 'onReplay'> & {
   readonly row: ActivityRow
   readonly stretch: StretchOfRow
   readonly context: RowContext
-  readonly onGo: RowToolsProps['onGo']
 }) {
   const t = useT('activities')
   const session = useSession()
@@ -65,7 +65,9 @@ export function StretchDetails({
           </button>
         ))}
       </div>
-      {part !== undefined && <RowTools row={{ ...part, id: row.id }} view={context.stage} onGo={onGo} />}
+      {part !== undefined && (
+        <RowTools row={{ ...part, id: row.id }} view={context.stage} onGo={onGo} onReplay={onReplay} />
+      )}
     </>
   )
 }

@@ -16,7 +16,7 @@ export interface ActivityListState {
   readonly rows: readonly ActivityRow[]
   /** The trace ID of the latest milestone up to the playhead, or -1. */
   readonly reached: number
-  /** Whether the playhead is before a milestone that has been played. */
+  /** Whether the playhead is before the end of what has been played. */
   readonly isInPast: boolean
   /** The row that the caption is about, or was about last. */
   readonly current: number | null
@@ -64,20 +64,21 @@ function createSource(session: Session) {
       milestones[past - 1]?.event.id ?? -1,
       tallies[tallied - 1]?.latest.event.id ?? -1,
     )
-    const nextAt = Math.min(milestones[past]?.event.at ?? Infinity, tallies[tallied]?.at ?? Infinity)
+    const isInPast = session.playhead() < run.seenTo
     const isWaiting = moment.world.clients.some(({ requests }) =>
       requests.some((one) => one.state === 'waiting' && one.isForeground),
     )
     const keepsTime = state !== null && !isWaiting && state.rows === rows && state.reached === reached
-    // Most of a live run has no caption, and a row that stayed open would keep the newer ones out of view.
-    const isOutdated = run.isLive && rows.at(-1)?.id !== state?.rows.at(-1)?.id
+    // A row that stayed open would keep the newer ones out of view: after a rewind, and in a live run, which has few captions.
+    const isOutdated =
+      (state?.isInPast === true && !isInPast) || (run.isLive && rows.at(-1)?.id !== state?.rows.at(-1)?.id)
     // Another run, or a branch, may not have the row that was open.
     const kept = isOutdated ? undefined : rows.findLast(({ id }) => id === state?.current)?.id
     const current = findCaptionedRow(session, rows) ?? kept ?? null
     const next = {
       rows,
       reached,
-      isInPast: nextAt <= run.seenTo && moment.pos.at < run.seenTo,
+      isInPast,
       current: findPickedRow(moment.world, rows) ?? (current !== null && current <= reached ? current : null),
       world: keepsTime ? (state?.world ?? moment.world) : moment.world,
       at: keepsTime ? (state?.at ?? 0) : session.playhead(),

@@ -1,4 +1,4 @@
-import { type PointerEvent, type RefObject, useLayoutEffect, useRef } from 'react'
+import { type PointerEvent, type RefObject, useEffect, useEffectEvent, useLayoutEffect, useRef } from 'react'
 
 import { getScale } from '../kit/use-size.ts'
 
@@ -6,11 +6,12 @@ import { getScale } from '../kit/use-size.ts'
 const END_SLACK = 8
 
 /**
- * Scrolls a list to its newest or its current row, unless the reader has scrolled away from that. While they point at the
- * list, the line under the pointer stays in its place instead, whatever grows or shrinks above it.
- * Returns the scroller's event handlers.
+ * Scrolls a list to its newest or its current row, unless the reader has scrolled away from that since they last acted
+ * or came back to now. While they point at the list, the line under the pointer stays in its place instead, whatever grows
+ * or shrinks above it. Returns the scroller's event handlers.
+ * @param change Is another value after each of the reader's changes to the run.
  */
-export function useSteadyScroll(scroller: RefObject<HTMLElement | null>) {
+export function useSteadyScroll(scroller: RefObject<HTMLElement | null>, isInPast: boolean, change: unknown) {
   const pointed = useRef<{ readonly element: Element; readonly top: number } | null>(null)
   const follows = useRef(true)
   /** The last position that was not the reader's doing. */
@@ -42,7 +43,21 @@ export function useSteadyScroll(scroller: RefObject<HTMLElement | null>) {
     }
     ownTop.current = box.scrollTop
   }
+  useLayoutEffect(() => {
+    if (!isInPast) follows.current = true
+  }, [isInPast])
+  useLayoutEffect(() => {
+    follows.current = true
+    pointed.current = null
+  }, [change])
   useLayoutEffect(settle)
+  // A card above the list changes its height without rendering it.
+  const settleOnResize = useEffectEvent(settle)
+  useEffect(() => {
+    const observer = new ResizeObserver(() => settleOnResize())
+    if (scroller.current !== null) observer.observe(scroller.current)
+    return () => observer.disconnect()
+  }, [scroller])
   const point = ({ target }: PointerEvent): void => {
     const element = (target as Element).closest('button, li')
     pointed.current = element && { element, top: measure(element, 'top') }

@@ -204,7 +204,9 @@ function NoteLine() {
         </button>
       </p>
     )
-  return hasLeftBranch ? <p className={styles.note}>{t('timeline.leftBranch')}</p> : null
+  return hasLeftBranch && !(isProjected && showsList) ? (
+    <p className={styles.note}>{t('timeline.leftBranch')}</p>
+  ) : null
 }
 
 const ANNOUNCE_PLAYING_MS = 4000

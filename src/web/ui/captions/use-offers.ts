@@ -66,7 +66,7 @@ export function useOffers(caption: FrameCaption): readonly Offer[] {
     ...useDiskFaultLinks(caption),
     useSnapshotLink(caption),
     useDefragmentLink(caption),
-    useAskForVotesLink(),
+    useAskForVotesLink(caption),
   ].filter((offer) => offer !== null)
 }
 
@@ -216,13 +216,25 @@ function selectBlockingMember({
   return [member.name, wouldConnect && summarizeCluster(world).sets[0].connected.length + 1 >= last.needs]
 }
 
-/** Offers *Ask for votes* for the member that is furthest behind, whatever the caption is about. */
-function useAskForVotesLink(): Offer | null {
+/**
+ * Offers *Ask for votes* for the member that is furthest behind. Without a leader, it does so under any caption. One that
+ * has to crash first must have its quorum, and the caption must be about the lag: a fault, a missed write or the state.
+ */
+function useAskForVotesLink({ subject, event }: FrameCaption): Offer | null {
   const t = useShortNames(useT('stage'))
   const session = useSession()
   const [hasActions, offer] = [useHasActionBar(), useVoteOffer()]
   const isCloseUp = useApp(({ view }) => view.stage.member !== null)
+  const isServing = useApp(
+    ({ moment }) =>
+      moment !== null &&
+      moment.world.cluster.leaderHasQuorum &&
+      summarizeCluster(moment.world).status !== 'no-quorum',
+  )
   if (offer === null || offer.missesWrite === true || isCloseUp || !hasActions) return null
+  const isRelated =
+    event === null || subject === 'fault' || isWriteSuccess(event) || event.kind === 'snapshot-saved'
+  if (offer.crashed !== null && !(isServing && isRelated)) return null
   const { name } = offer
   return createOffer(session, 'ask-for-votes', t('askForVotes', offer), name, () => session.askForVotes(name))
 }

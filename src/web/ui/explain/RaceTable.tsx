@@ -13,7 +13,11 @@ export function RaceTable({ race, term }: { readonly race: ElectionRace; readonl
   const longest = Math.max(...rows.map(({ timer }) => timer?.timeout ?? 0))
   const hasTerms = new Set(rows.map(({ last }) => last.term)).size > 1
   return (
-    <table className={styles.race} style={{ '--hue': termLineCssColor(term) } as CSSProperties}>
+    <table
+      className={styles.race}
+      data-long-names={rows.some(({ member }) => member.length > 3) || undefined}
+      style={{ '--hue': termLineCssColor(term) } as CSSProperties}
+    >
       <thead>
         <tr>
           <td />
@@ -83,10 +87,11 @@ function Vote({
   if (vote.kind === 'rival')
     return vote.rival === voter ? t('why.race.own') : <MemberName name={vote.rival} />
   if (vote.kind !== 'counted' && vote.kind !== 'late') return t(`why.race.${vote.kind}`)
+  if (vote.kind === 'counted') return <MemberName name={candidate} />
   return (
-    <>
+    <span className={styles.late}>
       <MemberName name={candidate} />
-      {vote.kind === 'late' && t('why.race.late')}
-    </>
+      {t('why.race.late')}
+    </span>
   )
 }

@@ -24,5 +24,9 @@ export function showLineFailure(session: Session, label: string, stderr: string)
     const [up, quorum] = [refusal.connected.length, quorumSize(refusal.after)]
     return up < quorum ? t('embed.wouldLackQuorum', { name: refusal.subject, quorum, up }) : undefined
   }
-  session.showNotice('error', t('shell.lineFailed', { label, reason }), { explanation: explain() })
+  const lacks = (['leader', 'follower'] as const).find((role) => reason === `there is no ${role} now`)
+  session.showNotice('error', t('shell.lineFailed', { label, reason }), {
+    explanation: explain(),
+    ...(lacks && { lacks }),
+  })
 }

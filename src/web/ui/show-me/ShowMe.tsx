@@ -77,6 +77,31 @@ export function ShowMe() {
   )
 }
 
+/** *Show me* in one line: the menu of all demos, and the main ones as icons. */
+export function FoldedShowMe() {
+  const t = useT('showMe')
+  const session = useSession()
+  const { main, current, prefetch } = useDemos()
+  return (
+    <section className={styles.folded} aria-label={t('title')} onPointerEnter={prefetch} onFocus={prefetch}>
+      <ShowMeMenu />
+      {main.map(({ id, title, icon }) => (
+        <button
+          key={id}
+          type="button"
+          className={styles.main}
+          aria-label={title}
+          title={title}
+          aria-current={id === current || undefined}
+          onClick={() => session.openStory({ kind: 'demo', id })}
+        >
+          <DemoLabel title="" icon={icon} />
+        </button>
+      ))}
+    </section>
+  )
+}
+
 /** Lists the demos in a menu, for the header of a page without the column. */
 export function ShowMeMenu() {
   const t = useT('showMe')

@@ -170,3 +170,16 @@ test('the drafts that release 1.0 has left in a tab open', async () => {
   await page.goto('#create=grades')
   expect(page.getByRole('textbox')).toHaveValue('Li Na')
 })
+
+test.each([
+  ['a check', 'check n1 is up'],
+  ['a command', 'crash n2\netcdctl --endpoints=n3 put a 1\n```\n\nThe write succeeds.'],
+])('the stage shows the cluster in which %s has failed', async (_, end) => {
+  const page = await openEditor()
+  const script = `set members=3\nwait until healthy\ncrash n1\n${end}`
+  await fill(page, getScript(page), end.includes('```') ? `# A write\n\n\`\`\`lab\n${script}\n` : script)
+  await page.runFor(1000)
+  expect(getScript(page)).toBeInvalid()
+  expect(page.api.state().members).toHaveLength(3)
+  expect(page.getByRole('button', { name: /^n1, down/ })).toBeVisible()
+})

@@ -301,3 +301,11 @@ test('breaking into a scene drops its later actions', async () => {
   await page.user.keyboard('{PageDown}')
   expectStep(page, 'figure-8', 2)
 })
+
+test('the projected playground folds the demos into one line, which keeps their buttons', async () => {
+  const page = await openPage('#present=1&motion=reduced')
+  expect(page.queryByRole('heading', { name: 'Show me' })).toBeNull()
+  expect(page.getByRole('button', { name: 'Show me' })).toBeVisible()
+  await page.user.click(page.getByRole('button', { name: 'An election' }))
+  expect(page.api.link()).toContain('demo=election')
+})
