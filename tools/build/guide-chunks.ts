@@ -1,6 +1,7 @@
 import { dirname, join } from 'node:path'
 import type { Plugin } from 'vite'
 
+import { compressTextForUrl } from '../../src/model/recording/text-link.ts'
 import { listGuidePages } from '../../src/node/list-guide-pages.ts'
 import { readCheckoutFile } from '../../src/node/read-text-file.ts'
 import { isStoryPage } from '../../src/story/guide/guide.ts'
@@ -11,7 +12,8 @@ const GUIDE_MODULE = /^(.*\/index\.md)\?(pages|stories|demos)$/
 
 /**
  * Generates modules from a folder of `guide/`, so that no source file has to name a language. `index.md?pages` holds all
- * pages in one chunk. `index.md?stories` lists the names of those that are stories, and `index.md?demos` the demos.
+ * pages in one chunk, compressed to keep the folder of `embed` small.
+ * `index.md?stories` lists the names of those that are stories, and `index.md?demos` the demos.
  */
 export function guideChunksPlugin(): Plugin {
   return {
@@ -35,7 +37,7 @@ export function guideChunksPlugin(): Plugin {
         const stories = pages.filter(({ name, text }) => !isArticle(name) && isStoryPage(text))
         const value =
           kind === 'pages'
-            ? Object.fromEntries(pages.map(({ name, text }) => [name, text]))
+            ? compressTextForUrl(JSON.stringify(pages.map(({ name, text }) => [name, text])))
             : kind === 'demos'
               ? listDemos(stories)
               : stories.map(({ name }) => name)

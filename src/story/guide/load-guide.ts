@@ -1,16 +1,17 @@
+import { defined } from '../../base/assert.ts'
+import { fromBase64url } from '../../base/bytes.ts'
 import { type Lang, LANGS, pickByLang, DEFAULT_LANG } from '../../base/lang.ts'
 import type { Result } from '../../base/result.ts'
+import { inflateTrustedText } from '../../model/recording/text-link.ts'
 import { loadArchivedExercise } from './exercise-archive.ts'
 import { findStoryMarkdown, decodeStoryFromUrl, type StoryMarkdownSource, type Guide } from './guide.ts'
 import { findRecordingName, type RecordedSession } from '../recorded-session.ts'
 import { isFaqEntry, type StoryUrlRef } from '../story-ref.ts'
 import type { DemoListing } from './list-demos.ts'
 
-type Pages<T> = Readonly<Record<string, T>>
-
-// `tools/build/guide-chunks.ts` generates these modules. They have a language's pages by name, the names of its stories,
+// `tools/build/guide-chunks.ts` generates these modules. They have a language's compressed pages, the names of its stories,
 // and the list of its demos.
-const WHOLE_GUIDES = import.meta.glob<Pages<string>>('../../../guide/*/index.md', {
+const WHOLE_GUIDES = import.meta.glob<string>('../../../guide/*/index.md', {
   query: '?pages',
   import: 'default',
 })
@@ -83,7 +84,11 @@ export async function loadRecordedSession(page: string): Promise<RecordedSession
 }
 
 async function pagesOf(lang: Lang): Promise<ReadonlyMap<string, string>> {
-  return new Map(Object.entries(await pickByLang(WHOLE_GUIDES, lang)()))
+  const deflated = defined(
+    fromBase64url(await pickByLang(WHOLE_GUIDES, lang)()),
+    'the build has encoded the guide',
+  )
+  return new Map(JSON.parse(inflateTrustedText(deflated)) as readonly (readonly [string, string])[])
 }
 
 /** Returns the other languages in list order, so that the default language comes first. */
