@@ -12,6 +12,7 @@ import { type Recording, recordingToJson } from '../../src/model/recording/recor
 import type { WhatIfChange, WhatIfReport } from '../../src/model/what-if.ts'
 import { RecordingPlayer } from '../../src/sim/cluster/player.ts'
 import { createSession } from '../../src/web/session/create-session.ts'
+import { createKeptRun, identify } from '../../src/web/session/work/kept-run.ts'
 import { handleFindCause, handleWhatIf } from '../../src/worker/what-if/what-if-query.ts'
 import { createInProcessWorker } from '../support/in-process-worker.ts'
 import { randomPlay } from '../support/random-play.ts'
@@ -415,5 +416,26 @@ test('Undo in an earlier what-if does not overwrite what was done in its origina
   await session.undo()
   expect(session.recording().inputs.at(-1)?.input).toEqual(crash('n1'))
   expect(findRecent(id)?.value.recording.inputs.at(-1)?.input).toEqual(crash('n2'))
+  session.dispose()
+})
+
+test('a kept what-if without a report opens with its own recording, and is judged by that', async () => {
+  const spawn = () => Promise.resolve(createInProcessWorker().worker)
+  const session = createSession({
+    spawn,
+    recording: DEFAULT_RECORDING,
+    at: PLAYGROUND_START_POS,
+    play: false,
+    view: {},
+  })
+  const crashes = play(crash('n4'), crash('n5'))
+  const change = resize(crashes, 3)
+  const recording = { ...play(), config: change.config }
+  const keep = (one: Recording) => createKeptRun('own', one, PLAYGROUND_START_POS, false)
+  session.returnToRun(identify({ ...keep(recording), whatIf: { original: identify(keep(crashes)), change } }))
+  await expect
+    .poll(() => session.store.getState().kept.whatIf?.report?.mismatch, { timeout: 30_000 })
+    .toBe('skipped')
+  expect(session.recording()).toEqual(recording)
   session.dispose()
 })

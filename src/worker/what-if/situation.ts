@@ -6,7 +6,7 @@ import { canReach } from '../../sim/cluster/reachability.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
 
 /** The stages of a cluster after it has lost its leader, in order. */
-export const STAGES = { unaware: 0, campaigning: 1, elected: 2, settled: 3 } as const
+const STAGES = { unaware: 0, campaigning: 1, elected: 2, settled: 3 } as const
 /** What a member knows of the majority's leader, in the same order. A write to a `misled` one goes to a former leader. */
 export const KNOWLEDGE = { misled: 0, leaderless: 1, informed: 2 } as const
 
