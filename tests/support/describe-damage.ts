@@ -1,6 +1,4 @@
-import { DAMAGE_TEXTS } from '../../src/i18n/en/violations.ts'
-import { asCaptionData, partsToPlainText } from '../../src/i18n/text-part.ts'
-import { formatDamage } from '../../src/i18n/violations.ts'
+import { describeDamage as describeInEnglish } from '../../src/i18n/en/violations.ts'
 import type { Damage } from '../../src/model/invariants.ts'
 import type { ExplainedViolation } from '../../src/sim/cluster/checkers/checker-set.ts'
 
@@ -12,7 +10,5 @@ export interface TestViolation extends Pick<ExplainedViolation, 'at' | 'allowedB
 
 /** Returns a violation's damage in English, as its caption begins. */
 export function describeDamage({ damage }: Pick<TestViolation, 'damage'>): string {
-  return typeof damage === 'string'
-    ? damage
-    : partsToPlainText(formatDamage(DAMAGE_TEXTS, asCaptionData(damage)))
+  return typeof damage === 'string' ? damage : describeInEnglish(damage)
 }

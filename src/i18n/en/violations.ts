@@ -1,6 +1,8 @@
 import type { ViolationCause } from '../../model/events/run-events.ts'
+import type { Damage } from '../../model/invariants.ts'
 import {
   abbreviateLeaseId,
+  asCaptionData,
   b,
   type BrandedCaptionData,
   codeTextPart,
@@ -8,6 +10,7 @@ import {
   type EventCaptionTemplate,
   memberTextPart as name,
   p,
+  partsToPlainText,
   type RichTextPart,
 } from '../text-part.ts'
 import { type DamageTexts, formatDamage, type InvariantTexts } from '../violations.ts'
@@ -97,7 +100,7 @@ export const invariantTexts: InvariantTexts = {
   },
 }
 
-export const DAMAGE_TEXTS: DamageTexts = {
+const DAMAGE_TEXTS: DamageTexts = {
   'two-leaders': (d) => b`${name(d.other)} and ${name(d.member)} were both elected in ${termPart(d.term)}.`,
   'leader-truncated': (d) =>
     b`The leader, ${name(d.member)}, truncates its own log from entry ${d.from} to ${d.last}.`,
@@ -131,6 +134,11 @@ export const DAMAGE_TEXTS: DamageTexts = {
   'quorum-lost': (d) =>
     b`The change loses the majority: ${name(d.member)} reaches ${d.has} of ${d.voters} voters, and needs ${d.needs}.`,
   'fatal-exit': (d) => p`${b`${name(d.member)} exits with a fatal error.`} It logs “${d.text}”.`,
+}
+
+/** Returns a damage as plain text, for the command line. */
+export function describeDamage(damage: Damage): string {
+  return partsToPlainText(formatDamage(DAMAGE_TEXTS, asCaptionData(damage)))
 }
 
 export const violationCaption: EventCaptionTemplate<'violation'> = (e) =>

@@ -313,3 +313,13 @@ test('a longer run copies its cluster no more often', async () => {
   }
   expect(await countCopies('10s')).toBe(await countCopies('1ms'))
 })
+
+test('run prints a violation’s damage, and then its invariant', async () => {
+  const script =
+    'set members=3\nset rulesOff=strict-reconfig-check\nwait 6s\ncrash follower\nwait 1s\netcdctl member add n4 --peer-urls=http://127.0.0.1:42380 &\nwait 3s\n'
+  const { out, exit } = await etcdscope('run', '--script', file('violation.lab', script))
+  expect(out).toMatch(
+    /^The change loses the majority: n\d reaches 2 of 4 voters, and needs 3\.\nVIOLATION at .*: strict-reconfig-check/m,
+  )
+  expect(exit).toBe(1)
+})

@@ -9,6 +9,9 @@ import { type Pos, formatSimTime, formatPos } from '../../model/position.ts'
 import type { ViolationCause } from '../../model/events/run-events.ts'
 import type { TraceEvent } from '../../model/events/trace.ts'
 import type { ExplainedViolation } from '../../sim/cluster/checkers/checker-set.ts'
+import { defined } from '../../base/assert.ts'
+import { describeDamage } from '../../i18n/en/violations.ts'
+import type { Damage } from '../../model/invariants.ts'
 
 /** The output of `etcdscope run --json`. */
 export interface RunReport {
@@ -99,8 +102,9 @@ export function findFatalExits(events: readonly TraceEvent[]): RunReport['died']
 
 /**
  * Formats a run report as text: one line per member, then fatal exits, the script's output and invariant violations.
+ * @param damages The damage of each violation, which gets the line before it.
  */
-export function formatRunReport(report: RunReport): string {
+export function formatRunReport(report: RunReport, damages: readonly Damage[]): string {
   const { seed, at, events, traceHash, leader, term, revision } = report
   const head = `seed ${seed}, at ${at}: ${events} events, trace hash ${traceHash}\n`
   const off = report.rulesOff.length === 0 ? '' : `rules off: ${report.rulesOff.join(', ')}\n`
@@ -117,7 +121,8 @@ export function formatRunReport(report: RunReport): string {
     ({ member, at: when, line }) => `${member} exited with a fatal error at ${when}: ${line}\n`,
   )
   const violationLines = report.violations.map(
-    ({ claim, at: when, allowedBy }) => `VIOLATION at ${when}: ${claim} (${formatCause(allowedBy)})\n`,
+    ({ claim, at: when, allowedBy }, i) =>
+      `${describeDamage(defined(damages[i], 'a violation has a damage'))}\nVIOLATION at ${when}: ${claim} (${formatCause(allowedBy)})\n`,
   )
   return [head, off, leaderLine, ...members, ...died, ...lines, ...violationLines].join('')
 }

@@ -38,6 +38,7 @@ import { loadRecordingArg } from './recording-source.ts'
 import { RunGuard, RunLimitError, TOO_LONG_ERROR } from './run-guard.ts'
 import { findFatalExits, formatRunReport, buildRunReport, type RunReport } from './run-report.ts'
 import { InvariantMonitor } from '../../sim/cluster/checkers/invariant-monitor.ts'
+import type { Damage } from '../../model/invariants.ts'
 
 const DEFAULT_UNTIL = posAtEndOfInstant(30_000_000)
 const AFTER_LAST_INPUT = 5_000_000
@@ -63,13 +64,13 @@ export function runSimulationCommand(args: ParsedArgs, io: CommandIo): number {
   for (const note of plan.value.notes) io.err(`etcdscope: ${note}\n`)
   const run = executeCliRunPlan(plan.value, io.progress)
   if (!run.ok) return usageError(io, run.error)
-  const { report, recording, failures } = run.value
+  const { report, damages, recording, failures } = run.value
   if (save !== null) {
     const saved = saveRecording(save, recording)
     if (!saved.ok) return usageError(io, saved.error)
   }
   for (const failure of failures) io.err(`etcdscope: ${failure}\n`)
-  io.out(args.flags.has('json') ? `${JSON.stringify(report)}\n` : formatRunReport(report))
+  io.out(args.flags.has('json') ? `${JSON.stringify(report)}\n` : formatRunReport(report, damages))
   return report.violations.length + failures.length > 0 ? 1 : 0
 }
 
@@ -84,6 +85,8 @@ function listInputFiles({ positional, flags }: ParsedArgs): readonly string[] {
 
 export interface CliRunResult {
   readonly report: RunReport
+  /** The damage of each of the report's violations. */
+  readonly damages: readonly Damage[]
   readonly recording: Recording
   /** The script's lines that could not be carried out. */
   readonly failures: readonly string[]
@@ -118,7 +121,8 @@ export function executeCliRunPlan(
     // A run that ends before its first step has events too.
     watch.observe(sim)
     const report = buildRunReport(sim, end, { violations: watch.violations, died }, results)
-    return ok({ report, recording: { ...played.recording, end }, failures, sim })
+    const damages = watch.violations.map(({ damage }) => damage)
+    return ok({ report, damages, recording: { ...played.recording, end }, failures, sim })
   } catch (error) {
     if (error instanceof RunLimitError) return err(error.message)
     throw error
