@@ -199,6 +199,9 @@ export const CITED_RULE_TEXTS: Readonly<Record<WhyCardRuleId, WhyCardRuleText>> 
     etcdDifference:
       'The paper numbers a client’s requests, so that a retry executes only once. etcd does not: a retried put executes again; a txn guarded by a comparison does not.',
   },
+  'failed-read': {
+    rule: 'A read adds nothing to the log, so it is safe to send it again, also to another member.',
+  },
   'an-error': {
     rule: 'An error means that nothing was written, except when the database was full or the request timed out: then the write may have been applied.',
   },

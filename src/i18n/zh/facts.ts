@@ -174,6 +174,7 @@ export const CITED_RULE_TEXTS: Readonly<Record<WhyCardRuleId, WhyCardRuleText>> 
     etcdDifference:
       '论文给客户端的请求编号，重发的只做一次。etcd 不编号：重发的 put 会再做一次；带比较的 txn 不会。',
   },
+  'failed-read': { rule: '读取不会向日志添加任何内容，所以可以放心重发，也可以发给别的成员。' },
   'an-error': {
     rule: '报错，说明什么也没写。只有两种例外：数据库满了，或者请求超时了，这时可能已经写进去了。',
   },

@@ -88,6 +88,7 @@ export const WHY_CARD_RULES = {
     raft: '§8',
     code: 'etcdserver/v3_server.go processInternalRaftRequestOnce',
   },
+  'failed-read': { raft: '§8', code: 'etcdserver/v3_server.go Range' },
   'an-error': { needs: DURABILITY_RULES, raft: '§8', code: 'etcdserver/apply.go quotaApplierV3' },
   'leader-appends': { raft: '§5.1, §8', code: 'raft/raft.go stepFollower (MsgProp)' },
   'read-index': {

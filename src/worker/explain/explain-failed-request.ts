@@ -10,8 +10,10 @@ type Done = TraceEventOf<'client-done'>
 
 /** Builds the why-card for a client request that failed or got no response. */
 export function explainFailedRequest(event: Done, context: WhyCardInputs): WhyCardData {
-  if (event.status === 'error' || event.status === 'unavailable')
-    return createWhyCard(event, 'an-error', [writtenAnyway(event, context)])
+  const isRefused = event.status === 'error' || event.status === 'unavailable'
+  if (event.what.verb === 'get')
+    return createWhyCard(event, 'failed-read', [isRefused ? null : waitedFact(event, context)])
+  if (isRefused) return createWhyCard(event, 'an-error', [writtenAnyway(event, context)])
   return createWhyCard(event, 'no-answer', [waitedFact(event, context), ...writeFacts(event, context)])
 }
 
@@ -54,7 +56,6 @@ function waitedFact(
 
 /** Request verbs that never go through the Raft log. */
 const NON_WRITE_VERBS: ReadonlySet<string> = new Set([
-  'get',
   'lease-list',
   'lease-timetolive',
   'member-list',

@@ -177,6 +177,7 @@ const COUNTEREXAMPLES: Readonly<Record<Exclude<WhyCardRuleId, CheckedByInvariant
   'later-term': { kind: 'term', member: 'n1', from: 1, to: 2, by: 'n2', message: 'MsgVote' },
   'fsync-first': { ...sent, index: LAST + 1 },
   'no-answer': { ...done, request: 99 },
+  'failed-read': { ...done, request: 99, what: { verb: 'get', key: 'a', serializable: false } },
   'an-error': { ...done, status: 'error', text: 'Error: etcdserver: no' },
   'leader-appends': {
     kind: 'appended',

@@ -109,6 +109,9 @@ const CHECKS: Readonly<Record<WhyCardRuleId, EventChecks>> = {
       return seen.committed.term(entry.index) === entry.term || seen.wasAppliedUnsaved(entry)
     },
   },
+  'failed-read': {
+    'client-done': ({ what, request }, seen) => what.verb !== 'get' || seen.entryOf(request) === null,
+  },
   'an-error': {
     'client-done': ({ status, request, text }, seen) => {
       if (status !== 'error' && status !== 'unavailable') return true

@@ -70,9 +70,11 @@ export function describeWhy(
   const why = own ?? describeMilestone(subject, world, { stage: createView('cluster'), hidesHints }, lang)
   // Why a request has failed may be the answer to an exercise.
   if (failure == null || hidesHints) return why
+  const sentences = [formatRequestFailure(failure, lang), own?.text ?? []]
+  // A write's fate is what its card is about, so that stays first.
   return {
     ...why,
-    text: joinSentences([...(own === null ? [] : [own.text]), formatRequestFailure(failure, lang)], lang),
+    text: joinSentences(event.kind === 'client-done' ? sentences : sentences.toReversed(), lang),
   }
 }
 
