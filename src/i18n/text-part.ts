@@ -268,7 +268,7 @@ export interface StateTexts {
 /** The title of an election, and the second lines under an activity's title. Each must be readable within its cue. */
 export interface StageTexts {
   readonly election: StateClaimTemplate<{ readonly term: number }>
-  readonly campaign: StateClaimTemplate<TraceEventOf<'campaign'> & { readonly hasTimedOut: boolean }>
+  readonly campaign: StateClaimTemplate<TraceEventOf<'campaign'>>
   readonly appended: StateClaimTemplate<TraceEventOf<'appended'>>
   readonly committed: StateClaimTemplate<TraceEventOf<'committed'>>
 }

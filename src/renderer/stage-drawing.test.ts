@@ -231,6 +231,7 @@ describe('an election', () => {
     )
   const campaign = {
     kind: 'campaign',
+    trigger: 'timeout',
     member: 'n1',
     type: 'pre',
     term: 5,
@@ -245,6 +246,7 @@ describe('an election', () => {
     expect(labelsOf(world, { events: happened(campaign), at: after(500) })).toContain('n1 timed out')
     const won = happened({
       kind: 'election',
+      origin: { why: 'told' },
       member: 'n1',
       result: 'won',
       pre: true,
@@ -260,6 +262,7 @@ describe('an election', () => {
   test('keeps the count of a lost vote in view for a moment', () => {
     const events = happened({
       kind: 'election',
+      origin: { why: 'told' },
       member: 'n1',
       result: 'lost',
       pre: true,
@@ -591,6 +594,7 @@ describe('a callout', () => {
 describe('a new member', () => {
   const events = happened({
     kind: 'configured',
+    running: 3,
     member: 'n2',
     index: 19,
     change: 'added',

@@ -29,7 +29,7 @@ test('Why? explains a lost write by its rule, and a campaign by its missing majo
     /^Why is put .* lost\?.*was not committed.*the leader’s wins/,
   )
   expect(await askWhy(page, /^n1 /)).toHaveTextContent(
-    /^Why is n1 not elected\?.*It needs 3, and can reach only 2 voters, itself included\.$/,
+    /^Why is n1 not elected\?.*It needs 3 votes, and has \d\. Its request did not reach n2, n4 and n5: the link was cut\./,
   )
 })
 

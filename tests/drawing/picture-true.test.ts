@@ -69,7 +69,7 @@ function findMissing(
   const isHeld = event?.at === Math.floor(at) && at % 1 > 0.3 && at % 1 < 0.7
   if (
     isHeld &&
-    /rejects \S+ (pre-vote|vote)|for earlier entries|no longer has the entries|truncates|starts to catch up/.test(
+    /rejects \S+ (pre-vote|vote|AppendEntries)|no longer has the entries|truncates|starts to catch up/.test(
       text,
     ) &&
     !isDrawn('callout', first)

@@ -121,7 +121,7 @@ test("a candidate's own vote is not counted until it is on disk", () => {
   const seekable = runScript('slow-disk n2 50ms\ncrash n1\ncampaign n2\nwait 10ms')
   expect(worldOf(seekable).members[1]?.ballots?.votes).toEqual([])
   expect(partsToPlainText(formatEventCaption(lastEvent(seekable, 'campaign'), 'en')!)).toBe(
-    'n2 starts an election for term 3. It sends RequestVote to the other voters and needs 3 of 5 votes.',
+    'n2 starts an election for term 3. It votes for itself and needs 3 of 5 votes. RequestVote goes out next.',
   )
 })
 

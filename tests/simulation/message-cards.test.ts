@@ -5,7 +5,12 @@ import { defined } from '../../src/base/assert.ts'
 import { step } from '../../src/etcd/raft/step.ts'
 import type { TraceEventOf } from '../../src/model/events/trace.ts'
 import { posAtEndOfInstant, type Pos } from '../../src/model/position.ts'
-import type { MessageDelivery, MessageDetails, MessageReaction } from '../../src/model/panels/message.ts'
+import type {
+  MessageDelivery,
+  MessageDetails,
+  MessageReaction,
+  MessageRefusal,
+} from '../../src/model/panels/message.ts'
 import { defaultClusterConfig } from '../../src/model/recording/config.ts'
 import { RECORDING_VERSION, type Recording } from '../../src/model/recording/recording.ts'
 import { parseLabScript } from '../../src/story/script/lab-script.ts'
@@ -71,7 +76,7 @@ describe('late-append: an old, shorter AppendEntries arrives after a newer one',
 
   test('its card follows it from before it is sent until long after', () => {
     const sentence = (at: number): string =>
-      describeFate(detailsAt(run, arrival.msg, posAtEndOfInstant(at)), texts)
+      describeFate(detailsAt(run, arrival.msg, posAtEndOfInstant(at)), texts, 'en')
     expect(sentence(sent.at - 1)).toContain('not been sent yet')
     expect(sentence(sent.at)).toContain('In flight: it reaches n2')
     expect(sentence(run.sim.pos.at)).toContain(
@@ -99,7 +104,7 @@ test.each([
   const append = eventsOfKind(run.sim, 'sent').find(
     ({ id, type, to }) => id > since && type === 'MsgApp' && to === 'n2',
   )
-  expect(describeFate(detailsAt(run, append?.msg ?? 0), texts)).toContain(expected)
+  expect(describeFate(detailsAt(run, append?.msg ?? 0), texts, 'en')).toContain(expected)
 })
 
 test('a message that the run does not have has no card', () => {
@@ -137,13 +142,18 @@ const accepts = ({ replies }: Observed): boolean => replies.some(({ reject }) =>
 const rejects = ({ replies }: Observed): boolean => replies.some(({ reject }) => reject)
 const isIgnored = (o: Observed): boolean => isUnchanged(o) && o.replies.length === 0
 
+type Reaction = MessageReaction | MessageRefusal['why']
+
 /** The statement that each sentence makes. */
-const CLAIMS: Partial<Record<MessageReaction, (o: Observed) => boolean>> = {
-  'stale-term': (o) => o.m.term < o.before.term && isIgnored(o),
-  'stale-leader': (o) => o.m.term < o.before.term && isUnchanged(o) && o.replies.length === 1,
+const CLAIMS: Partial<Record<Reaction, (o: Observed) => boolean>> = {
+  'old-term': (o) =>
+    o.m.term < o.before.term &&
+    isUnchanged(o) &&
+    o.replies.length ===
+      Number(typeof o.reaction === 'object' && 'isAnswered' in o.reaction && o.reaction.isAnswered),
   'newer-term': (o) => o.m.term > o.before.term && o.after.term === o.m.term && o.after.role === 'follower',
   'wrong-role': isIgnored,
-  'sender-unknown': isIgnored,
+  'unknown-sender': isIgnored,
   'vote-granted': (o) => accepts(o) && o.after.votedFor === o.m.from,
   'vote-repeated': (o) => accepts(o) && o.before.votedFor === o.m.from,
   'pre-vote-granted': (o) => accepts(o) && isUnchanged(o),
@@ -153,9 +163,8 @@ const CLAIMS: Partial<Record<MessageReaction, (o: Observed) => boolean>> = {
   'vote-has-leader': (o) => rejects(o) && o.before.term === o.m.term && o.before.leader !== null,
   'vote-in-lease': (o) => isIgnored(o) && o.before.leader !== null,
   'vote-lower-term': (o) => !accepts(o) && o.m.term < o.before.term,
-  'vote-late': isIgnored,
   'vote-counted': isUnchanged,
-  'vote-duplicate': isUnchanged,
+  'duplicate-vote': isUnchanged,
   'pre-vote-won': (o) => o.after.role === 'candidate',
   'election-won': (o) => o.after.role === 'leader',
   'election-lost': (o) => o.after.role === 'follower',
@@ -167,16 +176,16 @@ const CLAIMS: Partial<Record<MessageReaction, (o: Observed) => boolean>> = {
   'append-gap': (o) => rejects(o) && keepsLog(o) && o.before.last.index < o.m.index,
   'append-conflict': (o) => rejects(o) && keepsLog(o) && o.ownTerm !== o.m.logTerm,
   'append-known': (o) => accepts(o) && keepsLog(o) && o.before.last.index >= o.m.index + o.m.entries,
-  'append-below-commit': (o) => keepsLog(o) && o.replies[0]?.index === o.before.commit,
+  'below-commit': (o) => keepsLog(o) && o.replies[0]?.index === o.before.commit,
   'append-empty': (o) => accepts(o) && keepsLog(o) && o.replies[0]?.index === o.m.index,
   heartbeat: (o) => accepts(o) && o.after.leader === o.m.from,
   'ack-commits': (o) => o.after.commit > o.before.commit,
   'ack-advances': (o) => o.after.match === o.m.index && o.after.commit === o.before.commit,
-  'ack-duplicate': (o) => o.m.index <= (o.before.match ?? 0) && o.after.match === o.before.match,
-  'rejection-stale': isIgnored,
+  'old-ack': (o) => o.m.index <= (o.before.match ?? 0) && o.after.match === o.before.match,
+  'old-rejection': isIgnored,
   'rejection-backs-up': (o) => (o.after.next ?? 0) <= (o.before.next ?? 0),
   'snapshot-installed': (o) => o.after.commit === o.after.last.index && !keepsLog(o),
-  'snapshot-known': keepsLog,
+  'in-log': keepsLog,
   'proposal-appended': (o) => o.firstAppended === o.before.last.index + 1,
   'proposal-dropped': keepsLog,
   forwarded: (o) => o.after.leader !== null && o.after.role === 'follower',
@@ -194,7 +203,7 @@ function repliesTo(before: Simulation, id: number): Observed['replies'] {
 }
 
 test('on random runs, every sentence is true of what the Raft core does', () => {
-  const reactions = new Set<MessageReaction>()
+  const reactions = new Set<Reaction>()
   // Replays are slow, so of messages that look alike only the first is opened.
   const shapes = new Set<string>()
   for (const seed of coveringSeeds(12)) {
@@ -208,11 +217,17 @@ test('on random runs, every sentence is true of what the Raft core does', () => 
       if (shapes.has(shape)) continue
       shapes.add(shape)
       const details = defined(buildMessageDetails(run, run.sim, msg), 'the message exists')
-      for (const t of [texts, chinese]) expect(describeFate(details, t)).not.toMatch(/null|undefined|NaN/)
+      for (const [t, lang] of [
+        [texts, 'en'],
+        [chinese, 'zh'],
+      ] as const)
+        expect(describeFate(details, t, lang)).not.toMatch(/null|undefined|NaN/)
       const { fate } = details
-      const claim = fate.kind === 'delivered' ? CLAIMS[fate.reaction] : undefined
-      if (fate.kind !== 'delivered' || claim === undefined) continue
-      reactions.add(fate.reaction)
+      if (fate.kind !== 'delivered') continue
+      const reaction = typeof fate.reaction === 'string' ? fate.reaction : fate.reaction.why
+      const claim = CLAIMS[reaction]
+      if (claim === undefined) continue
+      reactions.add(reaction)
       player.seek({ at, seq: seq - 1 })
       const observed = { ...fate, m: details.sent, replies: repliesTo(player.sim, msg) }
       expect(claim(observed), `seed ${seed}: ${JSON.stringify(observed)}`).toBe(true)

@@ -290,6 +290,21 @@ wait 300ms
 `,
     {},
   ],
+  // A vote that arrives twice, and one that arrives after its term.
+  [
+    `wait 200ms
+partition n1 n2 | n3 n4 n5
+duplicate next MsgVoteResp from n2 to n1
+campaign n1
+wait 100ms
+delay next MsgVoteResp from n2 to n1 by 200ms
+campaign n1
+wait 100ms
+campaign n1
+wait 200ms
+`,
+    { preVote: false, initialCluster: FIVE },
+  ],
   // Fatal errors.
   [
     `wait 6s

@@ -1,4 +1,4 @@
-import type { VoteRejectReason } from '../../model/raft-state.ts'
+import type { CampaignTrigger, VoteRejectReason } from '../../model/raft-state.ts'
 import { assert } from '../../base/assert.ts'
 import { equalBytes, encodeUtf8 } from '../../base/bytes.ts'
 import { idToHex, type Id64, ID_NONE } from '../../base/id64.ts'
@@ -6,6 +6,7 @@ import { type Message, createRaftMessage } from '../pb/raftpb.ts'
 import { jointVoters } from './quorum/joint.ts'
 import type { Raft } from './raft.ts'
 import type { CampaignType } from './raft-event.ts'
+import { reportIgnored, reportWrongRole } from './report.ts'
 import { becomeCandidate, becomePreCandidate } from './roles.ts'
 import type { VoteTally } from './tracker/progress-tracker.ts'
 
@@ -14,24 +15,26 @@ import type { VoteTally } from './tracker/progress-tracker.ts'
 /** Context of the vote requests in a leadership transfer, which bypass the leader lease check. */
 const CAMPAIGN_TRANSFER = encodeUtf8('CampaignTransfer')
 
-/** Handles MsgHup: starts a campaign unless the node is the leader, is not promotable or has unapplied conf changes. */
-export function hup(r: Raft, type: CampaignType): void {
+/** Handles MsgHup or MsgTimeoutNow: starts a campaign unless the node is the leader, is not promotable or has unapplied conf changes. */
+export function hup(r: Raft, m: Message, trigger: CampaignTrigger): void {
   if (r.role === 'leader') {
     r.journal.debug(() => `${r.name} ignoring MsgHup because already leader`)
-    return
+    return reportWrongRole(r, m)
   }
   if (!r.promotable()) {
     r.journal.warn(`${r.name} ${r.journal.logFormat.unpromotable}`)
-    return
+    const isVoter = r.trk.progress.get(r.id)?.isLearner === false
+    return reportIgnored(r, m, { why: isVoter ? 'pending-snapshot' : 'not-a-voter' })
   }
   const changes = unappliedConfChanges(r)
   if (changes > 0) {
     const why = r.journal.logFormat.mustApply(changes)
     r.journal.warn(`${r.name} cannot campaign at term ${r.term} since there are ${why}`)
-    return
+    return reportIgnored(r, m, { why: 'pending-change' })
   }
   r.journal.info(`${r.name} is starting a new election at term ${r.term}`)
-  campaign(r, type)
+  // A leadership transfer skips pre-vote, because the leader itself requested it.
+  campaign(r, trigger === 'transfer' ? 'transfer' : r.settings.preVote ? 'pre' : 'election', trigger)
 }
 
 function unappliedConfChanges(r: Raft): number {
@@ -47,18 +50,18 @@ function unappliedConfChanges(r: Raft): number {
  * Sends vote or pre-vote requests to all voters. The node votes for itself by message, so its vote counts only once its
  * term and vote are durable.
  */
-export function campaign(r: Raft, type: CampaignType): void {
+export function campaign(r: Raft, type: CampaignType, trigger: CampaignTrigger): void {
   if (!r.promotable()) r.journal.warn(`${r.name} is unpromotable; campaign() should have been called`)
   const pre = type === 'pre'
   const last = r.log.last()
-  if (pre) becomePreCandidate(r)
-  else becomeCandidate(r)
+  if (pre) becomePreCandidate(r, trigger)
+  else becomeCandidate(r, trigger)
   const request = pre ? 'MsgPreVote' : 'MsgVote'
   const term = pre ? r.term + 1 : r.term
   const voters = jointVoters(r.trk.config.voters)
   const [incoming, outgoing] = r.trk.config.voters
   const counts = { joint: outgoing.length > 0, quorum: r.trk.quorum(), voters: incoming.length }
-  r.journal.emit({ kind: 'campaign', type, term, ...counts, last })
+  r.journal.emit({ kind: 'campaign', type, trigger, term, ...counts, last })
   const context = type === 'transfer' ? CAMPAIGN_TRANSFER : null
   for (const to of voters) {
     if (to === r.id) {
@@ -78,13 +81,14 @@ export function poll(r: Raft, m: Message): VoteTally {
   r.journal.info(
     `${r.name} received ${m.type}${granted ? '' : ' rejection'} from ${idToHex(m.from)} at term ${r.term}`,
   )
-  r.trk.recordVote(m.from, granted)
+  const isNew = r.trk.recordVote(m.from, granted)
   const tally = r.trk.tallyVotes()
   const pre = m.type === 'MsgPreVoteResp'
   const { granted: grants, rejected: rejections } = tally
   const term = pre ? r.term + 1 : r.term
   const quorum = r.trk.quorum()
   r.journal.emit({ kind: 'tally', voter: m.from, term, pre, granted, grants, rejections, quorum })
+  if (!isNew) reportIgnored(r, m, { why: 'duplicate-vote', grants, quorum })
   r.journal.info(`${r.name} has received ${grants} ${m.type} votes and ${rejections} vote rejections`)
   if (tally.result === 'VoteLost' && r.settings.stayCandidateOnRejection)
     return { ...tally, result: 'VotePending' }
@@ -131,12 +135,12 @@ export function rejectStalePreVote(r: Raft, m: Message): void {
  * Grants or rejects a vote or pre-vote request. Learners may vote, since the candidate may know a configuration in
  * which they are voters.
  */
-export function handleVoteRequest(r: Raft, m: Message): void {
+export function handleVoteRequest(r: Raft, m: Message, hasRestartedTimer: boolean): void {
   const response = m.type === 'MsgVote' ? 'MsgVoteResp' : 'MsgPreVoteResp'
   const rejection = voteRejectionReason(r, m)
   const decision = rejection === null ? `cast ${describeRequest(m, 'for')}` : `rejected ${describeRequest(m)}`
   r.journal.info(`${describeVoter(r)} ${decision} at term ${r.term}`)
-  reportVote(r, m, rejection, 0)
+  reportVote(r, m, rejection, 0, hasRestartedTimer)
   if (rejection !== null) {
     r.send(createRaftMessage(response, { to: m.from, term: r.term, reject: true }))
     return
@@ -161,7 +165,13 @@ function voteRejectionReason(r: Raft, m: Message): VoteRejectReason | null {
 }
 
 /** Emits the vote event. Call it before casting the vote, since the event records the previous one. */
-function reportVote(r: Raft, m: Message, reason: VoteRejectReason | null, leaseTicksLeft: number): void {
+function reportVote(
+  r: Raft,
+  m: Message,
+  reason: VoteRejectReason | null,
+  leaseTicksLeft: number,
+  hasRestartedTimer = false,
+): void {
   r.journal.emit({
     kind: 'vote',
     candidate: m.from,
@@ -175,6 +185,7 @@ function reportVote(r: Raft, m: Message, reason: VoteRejectReason | null, leaseT
     ownTerm: r.term,
     leads: r.role === 'leader',
     leaseTicksLeft,
+    ...(hasRestartedTimer && { hasRestartedTimer }),
   })
 }
 

@@ -48,7 +48,7 @@ function switchToConfig(r: Raft, { config, progress }: ConfigChangeResult): Conf
   if (own === undefined || own.isLearner) {
     // The leader was removed or demoted. Unless it steps down, it keeps leading without a vote until another is
     // elected.
-    if (r.settings.stepDownOnRemoval) becomeFollower(r, r.term, ID_NONE, null)
+    if (r.settings.stepDownOnRemoval) becomeFollower(r, r.term, ID_NONE, { why: 'removed' })
     return confState
   }
   if (confState.voters.length === 0) return confState
@@ -72,11 +72,8 @@ export function restoreSnapshot(r: Raft, snapshot: Snapshot): boolean {
     r.journal.emit({ kind: 'snapshot-ignored', index, why: 'committed', commit: r.log.committed })
     return false
   }
-  if (r.role !== 'follower') {
-    r.journal.warn(`${r.name} attempted to restore snapshot as leader; should never happen`)
-    becomeFollower(r, r.term + 1, ID_NONE, null)
-    return false
-  }
+  // etcd's raft steps down here, and logs that it should never happen.
+  assert(r.role === 'follower', 'only a follower handles a snapshot')
   // LearnersNext need no check, because they are also outgoing voters.
   const members = [...confState.voters, ...confState.learners, ...confState.votersOutgoing]
   if (!members.includes(r.id)) {

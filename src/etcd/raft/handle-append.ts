@@ -2,6 +2,7 @@ import { idToHex } from '../../base/id64.ts'
 import { type Message, createRaftMessage } from '../pb/raftpb.ts'
 import { restoreSnapshot } from './configuration.ts'
 import type { Raft } from './raft.ts'
+import { reportIgnored } from './report.ts'
 
 /** A follower's handlers for the leader's MsgApp, MsgHeartbeat and MsgSnap. */
 
@@ -13,7 +14,7 @@ export function handleAppendEntries(r: Raft, m: Message): void {
   reportShorterAppend(r, m)
   if (m.index < r.log.committed) {
     r.send(createRaftMessage('MsgAppResp', { to: m.from, index: r.log.committed }))
-    return
+    return reportIgnored(r, m, { why: 'below-commit', index: m.index, commit: r.log.committed })
   }
   const prev = { term: m.logTerm, index: m.index }
   const checkPrev = !r.settings.off.logMatchingCheck

@@ -1,4 +1,7 @@
 import type {
+  CampaignTrigger,
+  IgnoreReason,
+  RoleChangeReason,
   SnapshotIgnored,
   ProposalDropReason,
   TermAndIndex,
@@ -21,13 +24,14 @@ export type CampaignType = 'pre' | 'election' | 'transfer'
 export type RaftEvent =
   /** The election timer fired. `ticks` is the randomized timeout that elapsed. */
   | { readonly kind: 'timer-fired'; readonly term: number; readonly ticks: number }
-  | {
+  | ({
       readonly kind: 'role'
       readonly from: RaftRole
       readonly to: RaftRole
       readonly term: number
       readonly lead: Id64 | null
-    }
+    } & RoleChangeReason<Id64>)
+  | ({ readonly kind: 'message-ignored'; readonly from: Id64; readonly type: MessageType } & IgnoreReason)
   /**
    * The term changed. `by` and `message` identify the message that carried the higher term, and are null if the node
    * incremented it itself.
@@ -52,6 +56,7 @@ export type RaftEvent =
   | {
       readonly kind: 'campaign'
       readonly type: CampaignType
+      readonly trigger: CampaignTrigger
       readonly term: number
       readonly joint: boolean
       readonly quorum: number
@@ -76,6 +81,8 @@ export type RaftEvent =
       readonly ownTerm: number
       readonly leads: boolean
       readonly leaseTicksLeft: number
+      /** Set if the request's higher term has restarted the voter's election timer. */
+      readonly hasRestartedTimer?: true
     }
   | {
       readonly kind: 'tally'

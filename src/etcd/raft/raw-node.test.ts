@@ -220,7 +220,11 @@ describe('election events', () => {
       'role',
       'appended',
       'lead',
+      // The third vote comes too late, and the last acknowledgments say nothing new.
+      'message-ignored',
       'committed',
+      'message-ignored',
+      'message-ignored',
     ])
     expect(only(c.events[1]!, 'vote')).toEqual([
       {
@@ -236,6 +240,7 @@ describe('election events', () => {
         ownTerm: 1,
         leads: false,
         leaseTicksLeft: 0,
+        hasRestartedTimer: true,
       },
     ])
     expect(

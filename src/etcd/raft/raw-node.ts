@@ -26,7 +26,7 @@ import { jointVoters } from './quorum/joint.ts'
 import { Raft } from './raft.ts'
 import type { RaftEvent } from './raft-event.ts'
 import type { Ready, SoftState } from './ready.ts'
-import { emitRaftStateChanges } from './report.ts'
+import { emitRaftStateChanges, reportIgnored } from './report.ts'
 import { becomeFollower } from './roles.ts'
 import { type RaftStatus, getRaftStatus } from './status.ts'
 import { step, tick } from './step.ts'
@@ -143,8 +143,10 @@ export class RawNode {
   step(m: Message): StepResult {
     const fromThread = m.from === LOCAL_APPEND_THREAD || m.from === LOCAL_APPLY_THREAD
     if (LOCAL_MESSAGE_TYPES.has(m.type) && !fromThread) return 'ErrStepLocalMsg'
-    if (RESPONSE_MESSAGE_TYPES.has(m.type) && !fromThread && !this.raft.trk.progress.has(m.from))
+    if (RESPONSE_MESSAGE_TYPES.has(m.type) && !fromThread && !this.raft.trk.progress.has(m.from)) {
+      reportIgnored(this.raft, m, { why: 'unknown-sender' })
       return 'ErrStepPeerNotFound'
+    }
     return this.stepLocal(m)
   }
 

@@ -1,6 +1,6 @@
 import { assert } from '../../base/assert.ts'
 import { idToHex, type Id64 } from '../../base/id64.ts'
-import { type Entry, createRaftMessage } from '../pb/raftpb.ts'
+import { type Entry, type Message, createRaftMessage } from '../pb/raftpb.ts'
 import { payloadsSize } from './entry-size.ts'
 import type { Raft } from './raft.ts'
 import type { Progress } from './tracker/progress.ts'
@@ -59,11 +59,17 @@ function maybeSendSnapshot(r: Raft, to: Id64, pr: Progress): boolean {
   return true
 }
 
+/** A heartbeat whose commit index is below the leader's own, `uncappedCommit`. That field is not on the wire. */
+export interface CappedHeartbeat extends Message {
+  readonly uncappedCommit: number
+}
+
 /** Sends a heartbeat, with the commit index capped at the follower's match index. */
 function sendHeartbeat(r: Raft, to: Id64, context: Uint8Array | null): void {
   const pr = progressOf(r, to)
   const commit = Math.min(pr.match, r.log.committed)
-  r.send(createRaftMessage('MsgHeartbeat', { to, commit, context }))
+  const m = createRaftMessage('MsgHeartbeat', { to, commit, context })
+  r.send(commit < r.log.committed ? ({ ...m, uncappedCommit: r.log.committed } as CappedHeartbeat) : m)
   pr.setSentCommit(commit)
 }
 

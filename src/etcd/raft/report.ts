@@ -1,5 +1,6 @@
-import type { TermAndIndex } from '../../model/raft-state.ts'
+import type { IgnoreReason, MessageType, TermAndIndex } from '../../model/raft-state.ts'
 import { ID_NONE, type Id64 } from '../../base/id64.ts'
+import type { Message } from '../pb/raftpb.ts'
 import type { Raft } from './raft.ts'
 
 /**
@@ -28,6 +29,26 @@ export function emitRaftStateChanges(r: Raft): void {
   }
   if (r.leadTransferee !== r.reportedTransferee) reportTransfer(r)
   if (r.role === 'leader') reportProgress(r)
+}
+
+/** Reports from the node's own timers and transport, which are no messages to anyone else. */
+const INTERNAL_TYPES: readonly MessageType[] = [
+  'MsgBeat',
+  'MsgCheckQuorum',
+  'MsgUnreachable',
+  'MsgSnapStatus',
+]
+
+/** Reports that the node does not act on a peer's message, or on a request to campaign or to transfer leadership. */
+export function reportIgnored(r: Raft, { type, from }: Message, reason: IgnoreReason): void {
+  const isOwn = from === ID_NONE || from === r.id
+  if (isOwn ? type !== 'MsgHup' && type !== 'MsgTransferLeader' : INTERNAL_TYPES.includes(type)) return
+  r.journal.emit({ kind: 'message-ignored', from: isOwn ? r.id : from, type, ...reason })
+}
+
+/** Reports a message that the node has no use for in its role. */
+export function reportWrongRole(r: Raft, m: Message): void {
+  reportIgnored(r, m, { why: 'wrong-role', role: r.role })
 }
 
 const NO_REPLICAS = { stored: [], voters: 0 } as const

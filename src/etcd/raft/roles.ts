@@ -1,41 +1,41 @@
-import type { RaftRole } from '../../model/raft-state.ts'
+import type { CampaignTrigger, RaftRole, RoleChangeReason, StepDownReason } from '../../model/raft-state.ts'
 import { assert } from '../../base/assert.ts'
 import { ID_NONE, type Id64 } from '../../base/id64.ts'
-import type { Entry, Message } from '../pb/raftpb.ts'
+import type { Entry } from '../pb/raftpb.ts'
 import type { Raft } from './raft.ts'
 import { createReadOnlyQueue } from './read-only.ts'
 import { appendEntry } from './replicate.ts'
 
 /** Transitions between follower, pre-candidate, candidate and leader (Raft paper §5.1, figure 4). */
 
-/**
- * Makes the node a follower in `term`. `cause` is the message that forced this, or null if the node steps down on its
- * own.
- */
-export function becomeFollower(r: Raft, term: number, lead: Id64, cause: Message | null): void {
-  // A leader has no election timer to keep, and a message from the new leader always restarts it.
-  const keepsTimer =
-    r.settings.keepTimerOnHigherTerm && cause !== null && lead === ID_NONE && r.role !== 'leader'
-  reset(r, term, cause, keepsTimer)
+/** Makes the node a follower in `term`. `reason` is null only for a node that is a follower already. */
+export function becomeFollower(r: Raft, term: number, lead: Id64, reason: StepDownReason<Id64> | null): void {
+  // A message from the new leader always restarts the timer.
+  reset(r, term, reason, reason?.why === 'higher-term' && lead === ID_NONE && keepsTimerOnHigherTerm(r))
   r.lead = lead
-  changeRole(r, 'follower')
+  changeRole(r, 'follower', reason)
   r.journal.info(`${r.name} became follower at term ${r.term}`)
 }
 
-export function becomeCandidate(r: Raft): void {
+/** Returns whether the node's election timer runs on when it adopts a higher term. A leader has none to keep. */
+export function keepsTimerOnHigherTerm(r: Raft): boolean {
+  return r.settings.keepTimerOnHigherTerm && r.role !== 'leader'
+}
+
+export function becomeCandidate(r: Raft, why: CampaignTrigger): void {
   assert(r.role !== 'leader', 'invalid transition [leader -> candidate]')
   reset(r, r.term + 1, null)
   r.vote = r.id
-  changeRole(r, 'candidate')
+  changeRole(r, 'candidate', { why })
   r.journal.info(`${r.name} became candidate at term ${r.term}`)
 }
 
 /** Makes the node a pre-candidate, which checks whether it could win without changing its term or vote. */
-export function becomePreCandidate(r: Raft): void {
+export function becomePreCandidate(r: Raft, why: CampaignTrigger): void {
   assert(r.role !== 'leader', 'invalid transition [leader -> pre-candidate]')
   r.trk.resetVotes()
   r.lead = ID_NONE
-  changeRole(r, 'pre-candidate')
+  changeRole(r, 'pre-candidate', { why })
   r.journal.info(`${r.name} became pre-candidate at term ${r.term}`)
 }
 
@@ -43,7 +43,7 @@ export function becomeLeader(r: Raft): void {
   assert(r.role !== 'follower', 'invalid transition [follower -> leader]')
   reset(r, r.term, null)
   r.lead = r.id
-  changeRole(r, 'leader')
+  changeRole(r, 'leader', { why: 'election-won' })
   const pr = r.trk.progress.get(r.id)
   assert(pr !== undefined, 'only a member becomes the leader')
   pr.becomeReplicate()
@@ -62,9 +62,10 @@ function appendNoOp(r: Raft): void {
   assert(appended, 'empty entry was dropped')
 }
 
-function reset(r: Raft, term: number, by: Message | null, keepsTimer = false): void {
+function reset(r: Raft, term: number, reason: StepDownReason<Id64> | null, keepsTimer = false): void {
   if (r.term !== term) {
-    const cause = by === null ? { by: null, message: null } : { by: by.from, message: by.type }
+    const cause =
+      reason?.why === 'higher-term' ? { by: reason.by, message: reason.message } : { by: null, message: null }
     r.journal.emit({ kind: 'term', from: r.term, to: term, ...cause })
     r.term = term
     r.vote = ID_NONE
@@ -83,9 +84,17 @@ function reset(r: Raft, term: number, by: Message | null, keepsTimer = false): v
   r.readOnly = createReadOnlyQueue(r.settings.release)
 }
 
-function changeRole(r: Raft, to: RaftRole): void {
+function changeRole(r: Raft, to: RaftRole, reason: RoleChangeReason<Id64> | null): void {
   const from = r.role
   r.role = to
   if (from === to) return
-  r.journal.emit({ kind: 'role', from, to, term: r.term, lead: r.lead === ID_NONE ? null : r.lead })
+  assert(reason !== null, 'every change of role has a reason')
+  r.journal.emit({
+    kind: 'role',
+    from,
+    to,
+    term: r.term,
+    lead: r.lead === ID_NONE ? null : r.lead,
+    ...reason,
+  })
 }

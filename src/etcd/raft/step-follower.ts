@@ -3,6 +3,7 @@ import type { Message } from '../pb/raftpb.ts'
 import { hup } from './campaign.ts'
 import { handleAppendEntries, handleHeartbeat, handleSnapshot } from './handle-append.ts'
 import type { Raft } from './raft.ts'
+import { reportIgnored, reportWrongRole } from './report.ts'
 
 /** Handles a current-term message on a follower. */
 export function stepFollower(r: Raft, m: Message): null | 'ErrProposalDropped' {
@@ -34,13 +35,13 @@ export function stepFollower(r: Raft, m: Message): null | 'ErrProposalDropped' {
       r.journal.info(
         `${r.name} [term ${r.term}] received MsgTimeoutNow from ${idToHex(m.from)} and starts an election to get leadership.`,
       )
-      // A leadership transfer skips pre-vote, because the leader itself requested it.
-      hup(r, 'transfer')
+      hup(r, m, 'transfer')
       return null
     case 'MsgReadIndexResp':
       handleReadIndexResp(r, m)
       return null
     default:
+      reportWrongRole(r, m)
       return null
   }
 }
@@ -68,7 +69,7 @@ function forwardProposal(r: Raft, m: Message): null | 'ErrProposalDropped' {
 function forwardToLeader(r: Raft, m: Message, description: string): void {
   if (r.lead === ID_NONE) {
     r.journal.info(`${r.name} no leader at term ${r.term}; dropping ${description} msg`)
-    return
+    return reportIgnored(r, m, { why: 'no-leader' })
   }
   r.send({ ...m, to: r.lead })
 }

@@ -13,6 +13,7 @@ import {
   maybeSendAppend,
   sendTimeoutNow,
 } from './replicate.ts'
+import { reportIgnored, reportWrongRole } from './report.ts'
 import { becomeFollower } from './roles.ts'
 import type { Progress } from './tracker/progress.ts'
 
@@ -34,8 +35,10 @@ export function stepLeader(r: Raft, m: Message): null | 'ErrProposalDropped' {
       return null
     default: {
       const pr = r.trk.progress.get(m.from)
-      if (pr === undefined) r.journal.debug(() => `${r.name} no progress available for ${idToHex(m.from)}`)
-      else stepFromMember(r, m, pr)
+      if (pr === undefined) {
+        r.journal.debug(() => `${r.name} no progress available for ${idToHex(m.from)}`)
+        reportIgnored(r, m, { why: 'unknown-sender' })
+      } else stepFromMember(r, m, pr)
       return null
     }
   }
@@ -70,6 +73,7 @@ function stepFromMember(r: Raft, m: Message, pr: Progress): void {
       transferLeader(r, m, pr)
       return
     default:
+      reportWrongRole(r, m)
   }
 }
 
@@ -82,8 +86,9 @@ function checkQuorum(r: Raft): void {
     r.journal.warn(`${r.name} stepped down to follower since quorum is not active`)
     const active = r.trk.activeVoters()
     const joint = r.trk.config.voters[1].length > 0
-    r.journal.emit({ kind: 'quorum-lost', term: r.term, joint, active, quorum: r.trk.quorum() })
-    becomeFollower(r, r.term, ID_NONE, null)
+    const counts = { joint, active, quorum: r.trk.quorum() }
+    r.journal.emit({ kind: 'quorum-lost', term: r.term, ...counts })
+    becomeFollower(r, r.term, ID_NONE, { why: 'quorum-lost', ...counts })
   }
   for (const [id, pr] of r.trk.progress) if (id !== r.id) pr.recentActive = false
 }
@@ -141,7 +146,8 @@ function handleAppendRejected(r: Raft, m: Message, pr: Progress): void {
   )
   // Our entries with a term above the hint's cannot match the follower's log, so skip whole terms at once.
   const nextProbe = m.logTerm > 0 ? r.log.findConflictByTerm(m.rejectHint, m.logTerm).index : m.rejectHint
-  if (!pr.maybeDecrTo(m.index, nextProbe)) return
+  if (!pr.maybeDecrTo(m.index, nextProbe))
+    return reportIgnored(r, m, { why: 'old-rejection', index: m.index })
   r.journal.debug(() => `${r.name} decreased progress of ${idToHex(m.from)} to [${pr.describe()}]`)
   if (pr.state === 'StateReplicate') pr.becomeProbe()
   maybeSendAppend(r, m.from, true)
@@ -149,7 +155,8 @@ function handleAppendRejected(r: Raft, m: Message, pr: Progress): void {
 
 function handleAppendAccepted(r: Raft, m: Message, pr: Progress): void {
   // An acknowledgment of the known match index still ends probing.
-  if (!pr.maybeUpdate(m.index) && !(pr.match === m.index && pr.state === 'StateProbe')) return
+  if (!pr.maybeUpdate(m.index) && !(pr.match === m.index && pr.state === 'StateProbe'))
+    return reportIgnored(r, m, { why: 'old-ack', match: pr.match })
   if (pr.state === 'StateProbe') {
     pr.becomeReplicate()
   } else if (pr.state === 'StateReplicate') {
@@ -195,14 +202,14 @@ function transferLeader(r: Raft, m: Message, pr: Progress): void {
   const to = idToHex(transferee)
   if (pr.isLearner) {
     r.journal.debug(() => `${r.name} is learner. Ignored transferring leadership`)
-    return
+    return reportIgnored(r, m, { why: 'to-learner' })
   }
   const former = r.leadTransferee
   if (former === transferee) {
     r.journal.info(
       `${r.name} [term ${r.term}] transfer leadership to ${to} is in progress, ignores request to same node ${to}`,
     )
-    return
+    return reportIgnored(r, m, { why: 'under-way' })
   }
   if (former !== ID_NONE) {
     r.abortLeaderTransfer()
@@ -210,7 +217,7 @@ function transferLeader(r: Raft, m: Message, pr: Progress): void {
   }
   if (transferee === r.id) {
     r.journal.debug(() => `${r.name} is already leader. Ignored transferring leadership to self`)
-    return
+    return reportIgnored(r, m, { why: 'to-itself' })
   }
   r.journal.info(`${r.name} [term ${r.term}] starts to transfer leadership to ${to}`)
   // The transfer must finish within one election timeout.

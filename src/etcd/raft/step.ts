@@ -4,7 +4,8 @@ import { handleVoteRequest, hup, ignoreStaleVote, ignoredInLease, rejectStalePre
 import { confChangeToEntry } from './confchange/conf-change-v2.ts'
 import { payloadsSize } from './entry-size.ts'
 import type { Raft } from './raft.ts'
-import { becomeFollower } from './roles.ts'
+import { reportIgnored } from './report.ts'
+import { becomeFollower, keepsTimerOnHigherTerm } from './roles.ts'
 import { stepCandidate } from './step-candidate.ts'
 import { stepFollower } from './step-follower.ts'
 import { stepLeader } from './step-leader.ts'
@@ -14,6 +15,7 @@ import { stepLeader } from './step-leader.ts'
  * dispatches the rest by role.
  */
 export function step(r: Raft, m: Message): null | 'ErrProposalDropped' {
+  const restartsTimer = m.type === 'MsgVote' && m.term > r.term && !keepsTimerOnHigherTerm(r)
   // Term 0 marks a local message or a client request.
   if (m.term > r.term) {
     if (!stepHigherTerm(r, m)) return null
@@ -23,11 +25,12 @@ export function step(r: Raft, m: Message): null | 'ErrProposalDropped' {
   }
   switch (m.type) {
     case 'MsgHup':
-      hup(r, r.settings.preVote ? 'pre' : 'election')
+      // Only the election timer signs its MsgHup.
+      hup(r, m, m.from === r.id ? 'timeout' : 'told')
       return null
     case 'MsgVote':
     case 'MsgPreVote':
-      handleVoteRequest(r, m)
+      handleVoteRequest(r, m, restartsTimer)
       return null
     case 'MsgStorageAppendResp':
       if (m.index !== 0) r.log.unstable.stableTo({ term: m.logTerm, index: m.index })
@@ -73,16 +76,19 @@ function stepHigherTerm(r: Raft, m: Message): boolean {
     `${r.name} [term: ${r.term}] received a ${m.type} message with higher term from ${idToHex(m.from)} [term: ${m.term}]`,
   )
   const isFromLeader = m.type === 'MsgApp' || m.type === 'MsgHeartbeat' || m.type === 'MsgSnap'
-  becomeFollower(r, m.term, isFromLeader ? m.from : ID_NONE, m)
+  const reason = { why: 'higher-term', by: m.from, message: m.type, oldTerm: r.term } as const
+  becomeFollower(r, m.term, isFromLeader ? m.from : ID_NONE, reason)
   return true
 }
 
 function stepLowerTerm(r: Raft, m: Message): void {
   const { checkQuorum, preVote } = r.settings
+  const reason = { why: 'old-term', sentTerm: m.term, ownTerm: r.term } as const
   if ((checkQuorum || preVote) && (m.type === 'MsgHeartbeat' || m.type === 'MsgApp')) {
     // The leader lease may cause this node's vote requests to be ignored, so respond to inform the stale leader of the
     // higher term.
     r.send(createRaftMessage('MsgAppResp', { to: m.from }))
+    reportIgnored(r, m, { ...reason, isAnswered: true })
   } else if (m.type === 'MsgPreVote') {
     rejectStalePreVote(r, m)
   } else if (m.type === 'MsgStorageAppendResp') {
@@ -95,10 +101,8 @@ function stepLowerTerm(r: Raft, m: Message): void {
     if (m.snapshot !== null) appliedSnap(r, m.snapshot)
   } else {
     if (m.type === 'MsgVote') ignoreStaleVote(r, m)
-    if (m.snapshot !== null) {
-      const { index } = m.snapshot.metadata
-      r.journal.emit({ kind: 'snapshot-ignored', index, why: 'old-term', sentTerm: m.term, ownTerm: r.term })
-    }
+    else if (m.snapshot === null) reportIgnored(r, m, { ...reason, isAnswered: false })
+    else r.journal.emit({ kind: 'snapshot-ignored', index: m.snapshot.metadata.index, ...reason })
     r.journal.info(
       `${r.name} [term: ${r.term}] ignored a ${m.type} message with lower term from ${idToHex(m.from)} [term: ${m.term}]`,
     )

@@ -42,7 +42,7 @@ import { runTimerTask } from './timers.ts'
  * module's functions, each of which handles one outside event and then runs the Ready loop.
  */
 
-export interface StartedServer extends Pick<RecoveredState, 'lines' | 'repairs' | 'resurrected'> {
+export interface StartedServer extends Pick<RecoveredState, 'lines' | 'repairs' | 'resurrected' | 'forced'> {
   readonly server: ServerState
 }
 
@@ -59,7 +59,7 @@ export function startServer(
   const boot = bootRaftNode(options, disk)
   if (!boot.ok) return boot
   const { node, found } = boot.value
-  const { wal, lines, repairs, resurrected, backend, snapshot, known } = found
+  const { wal, lines, repairs, resurrected, forced, backend, snapshot, known } = found
   const { index, term } = snapshot?.metadata ?? EMPTY_SNAPSHOT.metadata
   const at = { index, term, confState: node.storage.confState }
   const ids = RequestIdGenerator.startingAt(options.id, wallMillis)
@@ -77,7 +77,7 @@ export function startServer(
   )
   installRecoveredState(server, backend, known, at)
   server.backend.open(isNew, server.backendState)
-  return ok({ server, lines, repairs, resurrected })
+  return ok({ server, lines, repairs, resurrected, ...(forced && { forced }) })
 }
 
 /**

@@ -30,7 +30,7 @@ import {
   formatReplyFinding,
   readValueParts,
 } from './phrases.ts'
-import { classifyFatalError } from '../../model/events/processes.ts'
+import { classifyFatalError, type ForcedStart } from '../../model/events/processes.ts'
 import type { LostWrites, WriteGroup } from '../../model/events/clients.ts'
 import { humanBytes } from '../../base/text.ts'
 
@@ -268,13 +268,24 @@ const FATAL_EXPLANATIONS: Readonly<Record<string, (text: BrandedCaptionString) =
     'torn-end': (text) => p`It cannot read its log back, so it gives up with “${text}”.`,
   }
 
+function describeForcedStart(
+  member: BrandedCaptionString,
+  { removed, keptLearners }: BrandedCaptionData<ForcedStart<string>>,
+): readonly RichTextPart[] {
+  const learners = p`${pluralize(keptLearners.length, 'learner', 'learners')} ${memberListParts(keptLearners)}`
+  const bug = keptLearners.length === 0 ? '' : p`, and etcd bug #20896 keeps the ${learners}`
+  return p`${b`${memberTextPart(member)} restarts with ${codeTextPart('--force-new-cluster')}${bug}.`} It ${removed.length === 0 ? 'becomes a new cluster' : p`removes ${memberListParts(removed)}`} without asking a majority.`
+}
+
 export const processCaptions = {
   started: (e) =>
     e.resurrected !== undefined
       ? describeResurrection(e.member, e.resurrected)
-      : e.restart
-        ? p`${b`${memberTextPart(e.member)} restarts.`} ${e.last.index === 0 ? 'Its WAL has no entries yet.' : p`It replays its WAL, and recovers ${termPart(e.term)} and its log up to entry ${e.last.index} (${termPart(e.last.term)}).`}${e.repairs.map((what) => REPAIR_NOTES[what]).join('')}`
-        : p`${b`${memberTextPart(e.member)} starts.`} Every member begins as a follower.`,
+      : e.forced !== undefined
+        ? describeForcedStart(e.member, e.forced)
+        : e.restart
+          ? p`${b`${memberTextPart(e.member)} restarts.`} ${e.last.index === 0 ? 'Its WAL has no entries yet.' : p`It replays its WAL, and recovers ${termPart(e.term)} and its log up to entry ${e.last.index} (${termPart(e.last.term)}).`}${e.repairs.map((what) => REPAIR_NOTES[what]).join('')}`
+          : p`${b`${memberTextPart(e.member)} starts.`} Every member begins as a follower.`,
   crashed: (e) => {
     const head = b`${memberTextPart(e.member)}, ${e.role === 'leader' ? 'the' : 'a'} ${e.role}, crashed.`
     if (e.diskFault === 'torn')

@@ -30,24 +30,18 @@ export const raceFact: StateClaimTemplate<ClaimOfKind<'race'>> = (f) => {
       f.rows.length === 1
         ? 'Its timer ran out.'
         : 'Its timer ran out, though this was not the first campaign.',
-    prompted: 'It was told to campaign, and did not wait for its timer.',
+    prompted: 'It did not wait for its timer.',
   }[f.start]
   const later = f.rows.filter((row) => row.hasStartedLater).map(({ member }) => member)
   const behind = f.rows.filter((row) => row.isTooFarBehind).map(({ member }) => member)
   return p`${start}${later.length === 0 ? '' : p` The ${pluralize(later.length, 'timer', 'timers')} of ${memberListParts(later)} started later.`}${behind.length === 0 ? '' : p` ${memberListParts(behind)} could not win: ${pluralize(behind.length, 'its log is', 'their logs are')} behind.`}`
 }
 
-export const timerRestartedFact: StateClaimTemplate<ClaimOfKind<'timer-restarted'>> = (f) =>
-  p`${memberTextPart(f.member)} restarts its election timer anyway, because the request carried a higher term.`
-
 export const uncommittedEntriesFact: StateClaimTemplate<ClaimOfKind<'uncommitted-entries'>> = (f) =>
   p`${f.from === f.to ? 'Its entry' : 'Its entries'} ${entryRangeParts(f.from, f.to, f.term)} ${f.from === f.to ? 'is' : 'are'} not committed: the next leader decides what happens to ${f.from === f.to ? 'it' : 'them'}.`
 
 export const clientWaitFact: StateClaimTemplate<ClaimOfKind<'waited'>> = (f) =>
   p`${clientPart(f.client, true)} asked ${memberTextPart(f.to)} and ${f.client === USER_CLIENT_NAME ? 'have' : 'has'} waited ${formatLocalizedDuration(f.micros)}.`
-
-export const runningVotersFact: StateClaimTemplate<ClaimOfKind<'running'>> = (f) =>
-  p`At that moment, ${f.running} of ${f.voters} ${pluralize(f.running, 'was', 'were')} running.`
 
 export const transferProgressFact: StateClaimTemplate<ClaimOfKind<'handover'>> = (f) =>
   p`${memberTextPart(f.to)} has ${f.match} of ${f.last} entries now.`
@@ -150,7 +144,7 @@ export const CITED_RULE_TEXTS: Readonly<Record<WhyCardRuleId, WhyCardRuleText>> 
     rule: 'A member that knows the leader of a term votes for no other candidate in that term.',
     etcdDifference: 'The paper checks only votedFor; etcd also checks whether a leader is known.',
   },
-  'old-term': { rule: 'A request from an older term has no effect.' },
+  'old-term': { rule: 'A request or a reply from an older term has no effect.' },
   'leaders-lease': {
     rule: 'A leader, or a member that heard from one recently, ignores RequestVote. So a member that was partitioned cannot depose a healthy leader.',
     etcdDifference: 'etcd does this only with CheckQuorum on, as here.',
@@ -253,7 +247,7 @@ export const CITED_RULE_TEXTS: Readonly<Record<WhyCardRuleId, WhyCardRuleText>> 
     rule: 'A learner can be promoted once it has 90% of the leader’s log: a voter that lags would raise the quorum and could not yet help to reach it.',
   },
   'valid-change': {
-    rule: 'A change is checked again when it is applied: IDs, addresses and the number of learners.',
+    rule: 'A change is checked again when it is applied, against the member list of that moment.',
   },
   joint: {
     rule: 'In a joint configuration a decision needs a majority of the incoming voters and a majority of the outgoing voters.',
@@ -264,7 +258,7 @@ export const CITED_RULE_TEXTS: Readonly<Record<WhyCardRuleId, WhyCardRuleText>> 
     rule: 'Only a member with the leader’s entire log is told to campaign. If that takes longer than an election timeout, the leader aborts the transfer and remains leader.',
   },
   'transfer-campaign': {
-    rule: 'A campaign that the leader requested is marked as a transfer: voters respond even though they have a leader, and there is no pre-vote.',
+    rule: 'A campaign that the leader requested is marked as a transfer: voters respond even though they have a leader.',
   },
   probe: {
     rule: 'Until a follower has accepted an AppendEntries request, it gets only one at a time.',

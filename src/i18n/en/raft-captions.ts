@@ -18,6 +18,7 @@ import {
   termListParts,
   memberListParts,
 } from './phrases.ts'
+import { formatRoleReason } from './reasons.ts'
 import { isVoteIgnored } from '../../model/events/elections.ts'
 import type { TraceEventOf } from '../../model/events/trace.ts'
 import type { EntrySummary } from '../../model/events/entry-summary.ts'
@@ -33,7 +34,7 @@ export const electionCaptions = {
       case 'pre':
         return p`${b`${memberTextPart(e.member)} starts a pre-vote for ${termPart(e.term)}.`} It checks that it could win before it starts a real election.`
       case 'election':
-        return p`${b`${memberTextPart(e.member)} starts an election for ${termPart(e.term)}.`} It sends RequestVote to the other voters and needs ${needs}.`
+        return p`${b`${memberTextPart(e.member)} starts an election for ${termPart(e.term)}.`} It votes for itself and needs ${needs}. RequestVote goes out next.`
       case 'transfer':
         return p`${b`${memberTextPart(e.member)} starts an election for ${termPart(e.term)}.`} The leader asked it to take over. It needs ${needs}.`
     }
@@ -53,11 +54,12 @@ export const electionCaptions = {
   },
   'quorum-lost': (e) =>
     p`${b`${memberTextPart(e.member)} steps down as leader of ${termPart(e.term)}.`} CheckQuorum: ${e.joint ? 'one half of the joint configuration has no active majority' : p`it needs ${e.quorum} active voters, including itself, and has only ${e.active}`}.`,
-  /** Only a leader stepping down gets a caption here. Campaigns and election wins have their own events. */
-  role: (e) =>
-    e.from === 'leader' && e.to === 'follower'
-      ? p`${b`${memberTextPart(e.member)} steps down.`} It is now a follower in ${termPart(e.term)}.`
-      : null,
+  /** Campaigns and their results have their own events. */
+  role: (e) => {
+    if (e.to !== 'follower' || e.why === 'election-lost') return null
+    const does = e.from === 'leader' ? 'steps down' : 'gives up its campaign'
+    return p`${b`${memberTextPart(e.member)} ${e.why === 'higher-term' ? 'sees a higher term, and ' : ''}${does}.`} ${formatRoleReason(e)}`
+  },
   transfer: (e) =>
     e.stage === 'begun'
       ? p`${b`${memberTextPart(e.member)} is transferring leadership to ${memberTextPart(e.to)}.`} It accepts no writes until the transfer ends.`
@@ -102,8 +104,8 @@ export const replicationCaptions = {
   },
   'append-rejected': (e) =>
     e.hint.index === 0 && e.ownTerm === 0
-      ? p`${b`${memberTextPart(e.member)} starts to catch up.`} Its log was empty, so it asked ${memberTextPart(e.leader)} for all entries.`
-      : p`${b`${memberTextPart(e.member)} asked ${memberTextPart(e.leader)} for earlier entries.`} ${e.ownTerm === 0 ? p`Its log ended before entry ${e.prev.index}` : p`Its entry ${e.prev.index} was from ${termPart(e.ownTerm)}, not ${termPart(e.prev.term)}`}, so it suggests going back${e.hint.index < e.prev.index ? p` to ${e.hint.index}` : ''}.`,
+      ? p`${b`${memberTextPart(e.member)} starts to catch up.`} Its log was empty, so ${memberTextPart(e.leader)} backs up to the start.`
+      : p`${b`${memberTextPart(e.member)} rejects ${memberTextPart(e.leader)}’s AppendEntries.`} ${e.ownTerm === 0 ? p`Its log ended before entry ${e.prev.index}` : p`Its entry ${e.prev.index} was from ${termPart(e.ownTerm)}, not ${termPart(e.prev.term)}`}, so it suggests going back${e.hint.index < e.prev.index ? p` to ${e.hint.index}` : ''}.`,
   'append-ignored': (e) =>
     p`${b`${memberTextPart(e.member)} already has ${e.first === e.last ? p`entry ${e.last}` : p`entries ${e.first} to ${e.last}`}, and keeps its log up to ${e.lastIndex}.`} A shorter AppendEntries truncates nothing. Only a conflicting entry does.`,
   'snapshot-ignored': (e) => {

@@ -5,10 +5,10 @@ import { formatCommittedRange } from './raft-captions.ts'
 
 export const stageTexts: StageTexts = {
   election: ({ term }) => p`An election for ${termPart(term)}.`,
-  campaign: ({ member, type, hasTimedOut, isFirst }) =>
+  campaign: ({ member, type, trigger, isFirst }) =>
     isFirst === true
-      ? p`${name(member)} ${hasTimedOut ? 'times out' : 'was'} first${type === 'pre' ? ': a pre-vote.' : ', and asks for votes.'}`
-      : p`${name(member)} ${hasTimedOut ? 'times out, and ' : ''}${type === 'pre' ? 'starts a pre-vote' : 'asks for votes'}.`,
+      ? p`${name(member)} ${trigger === 'timeout' ? 'times out' : 'was'} first${type === 'pre' ? ': a pre-vote.' : ', and asks for votes.'}`
+      : p`${name(member)} ${trigger === 'timeout' ? 'times out, and ' : ''}${type === 'pre' ? 'starts a pre-vote' : 'asks for votes'}.`,
   appended: ({ member, first, last, term }) =>
     p`${name(member)} replicates ${pluralize(last - first + 1, 'it as entry', 'entries')} ${entryRangeParts(first, last, term)}.`,
   committed: (e) =>

@@ -1,3 +1,9 @@
+import type { MessageDropReason } from '../../model/events/network.ts'
+import { formatList } from './phrases.ts'
+import { DROP_REASONS } from './reasons.ts'
+
+type Voters = { readonly names: readonly string[] }
+
 export const stage = {
   picture: 'The cluster',
   transcript: 'Text in the picture',
@@ -268,8 +274,32 @@ export const why = {
     `${p.leader} tracks how far each follower’s log matches its own, and sends ${p.name} everything after that.`,
   notElected: (p: { name: string }) => `Why is ${p.name} not elected?`,
   noMajority: 'It has asked for votes, but has not got them from a majority.',
-  reachesTooFew: (p: { reached: number; quorum: number }) =>
-    `It needs ${p.quorum}, and can reach only ${p.reached === 1 ? 'itself' : `${p.reached} voters, itself included`}.`,
+  grants: (p: { grants: number; quorum: number }) => `It needs ${p.quorum} votes, and has ${p.grants}.`,
+  'ballot.pending': (p: Voters) => `No answer has come from ${formatList(p.names)}.`,
+  'ballot.request-dropped': (p: Voters & { why: MessageDropReason }) =>
+    `Its request did not reach ${formatList(p.names)}: ${DROP_REASONS[p.why]}.`,
+  'ballot.reply-dropped': (p: Voters & { why: MessageDropReason }) =>
+    `The vote of ${formatList(p.names)} did not reach it: ${DROP_REASONS[p.why]}.`,
+  'ballot.stale-log': (p: Voters) => `${formatList(p.names)} found its log stale.`,
+  'ballot.already-voted': (p: Voters) => `${formatList(p.names)} had already voted for another.`,
+  'ballot.has-leader': (p: Voters) => `${formatList(p.names)} already had a leader for that term.`,
+  'ballot.lower-term': (p: Voters) => `${formatList(p.names)} had reached a higher term.`,
+  'ballot.in-lease': (p: Voters) => `${formatList(p.names)} still had a leader, and ignored it.`,
+  'effect.drop':
+    'The sender is not told. A leader sends missing entries again, and a candidate times out and tries again.',
+  'effect.delay':
+    'Safety does not depend on timing: the term and the index in a message show whether it is outdated.',
+  'effect.duplicate': 'That does no harm: a vote counts once, and an entry is appended once.',
+  'effect.link': 'What was dropped meanwhile stays lost. A leader sends missing entries again.',
+  'effect.clock': 'Each member’s timers run on its own clock.',
+  'effect.space': 'It can create and grow files again.',
+  'effect.files': 'This touches only files, and no running member notices.',
+  'effect.change': 'A leader must append this change to its log. It takes effect when it is applied.',
+  'effect.client': 'This changes only what the client does. What a leader has appended may still commit.',
+  'effect.request':
+    'A member responds to a write once a majority has stored it, and to a linearizable read once a majority has confirmed the leader.',
+  'effect.stream': 'This request opens a stream, which stays open until its client ends it.',
+  'effect.stop': 'It finishes its work first, so it loses nothing.',
   code: 'The code that decided',
   codeGives: 'With this run’s values, the highlighted line evaluates to',
 }

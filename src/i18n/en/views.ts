@@ -20,15 +20,8 @@ const ballot = ({ m }: ReactionParams): string => (m.type.startsWith('MsgPre') ?
 
 const reactions: Readonly<Record<MessageReaction, (p: ReactionParams) => string>> = {
   fatal: (p) => `${p.to} exits with a fatal error while handling it.`,
-  'sender-removed': (p) => `${p.to} discards it: it comes from a member that was removed from the cluster.`,
-  'sender-unknown': (p) => `${p.to} ignores it: ${p.from} is not in its configuration.`,
-  'stale-term': (p) =>
-    `${p.to} ignores it: term ${p.m.term} is older than its currentTerm, ${p.before.term}.`,
-  'stale-leader': (p) =>
-    `${p.to} rejects it: term ${p.m.term} is older than its currentTerm, ${p.before.term}. Its reply tells ${p.from} about the newer term.`,
   'newer-term': (p) =>
     `Term ${p.m.term} is newer than ${p.to}’s currentTerm, ${p.before.term}, so ${p.to} adopts it as a follower.`,
-  'wrong-role': (p) => `${p.to} ignores it: a ${p.before.role} has no use for this message.`,
   'vote-granted': (p) =>
     `${p.to} grants its vote: it has not voted in term ${p.m.term}, and its own log ${logEnd(p.before.last)}.`,
   'vote-repeated': (p) => `${p.to} has already voted for ${p.from} in term ${p.m.term}, and says so again.`,
@@ -48,8 +41,6 @@ const reactions: Readonly<Record<MessageReaction, (p: ReactionParams) => string>
       : `${p.to} ignores it: it has heard from its leader, ${p.before.leader}, within the election timeout (CheckQuorum).`,
   'vote-counted': (p) =>
     `${p.to} counts the ${p.m.reject ? 'rejection' : ballot(p)}. It has ${p.grants} of the ${p.quorum} ${ballot(p)}s that it needs.`,
-  'vote-duplicate': (p) => `${p.to} has already counted ${p.from}’s ${ballot(p)}, so nothing changes.`,
-  'vote-late': (p) => `${p.to} ignores it: the ${ballot(p)} is over, and it is now a ${p.before.role}.`,
   'pre-vote-won': (p) => `With ${p.grants} pre-votes, ${p.to} has a majority and starts the real election.`,
   'election-won': (p) => `With ${p.grants} votes, ${p.to} has a majority and leads term ${p.after.term}.`,
   'election-lost': (p) => `${p.to} can no longer get a majority, so it goes back to being a follower.`,
@@ -62,27 +53,18 @@ const reactions: Readonly<Record<MessageReaction, (p: ReactionParams) => string>
     `${p.to} rejects it: its entry ${p.m.index} is from term ${p.ownTerm}, but prevLogTerm is ${p.m.logTerm}.`,
   'append-known': (p) =>
     `${p.to} already has ${entries(p.m.index + 1, p.m.index + p.m.entries)}, so its log still ends at ${p.after.last.index}. Only an entry with a different term at the same index truncates a log.`,
-  'append-below-commit': (p) =>
-    `${p.to} leaves its log as it is: prevLogIndex ${p.m.index} is below its commitIndex, ${p.before.commit}, so the message is outdated. It replies with that index.`,
   'append-empty': (p) => `There is nothing to append. ${p.to} acknowledges its log up to ${p.m.index}.`,
   heartbeat: (p) => `${p.to} restarts its election timer and replies.`,
   'ack-commits': (p) =>
     `${p.to} now knows that a majority has entry ${p.after.commit}, and commits up to there.`,
   'ack-advances': (p) =>
     `${p.to} now knows that ${p.from} has its log up to ${p.m.index}. That commits nothing new.`,
-  'ack-duplicate': (p) =>
-    `${p.to} already knew that ${p.from} has its log up to ${p.before.match}. matchIndex never decreases, so it stays there.`,
   'rejection-backs-up': (p) =>
     `The logs do not match at ${p.m.index}, so ${p.to} backs up to find where they do.`,
-  'rejection-stale': (p) =>
-    `${p.to} ignores it: it answers an earlier attempt, and ${p.to} has moved on from index ${p.m.index}.`,
   'heartbeat-ack': (p) => `${p.to} notes that ${p.from} is alive and has no entries to catch up on.`,
   'heartbeat-ack-behind': (p) =>
     `${p.to} notes that ${p.from} is alive, but has acknowledged only up to ${p.before.match} of ${p.before.last.index}.`,
   'snapshot-installed': (p) => `${p.to} replaces its log and its state with the snapshot.`,
-  'snapshot-known': (p) =>
-    `${p.to}’s log already has the snapshot’s last entry, so it only commits up to ${p.after.commit}.`,
-  'snapshot-ignored': (p) => `${p.to} does not install it. Its commitIndex stays at ${p.before.commit}.`,
   'proposal-appended': (p) =>
     `${p.to} is the leader, so it appends it as ${entries(p.firstAppended, p.after.last.index)} and replicates it.`,
   'proposal-dropped': (p) =>
@@ -92,10 +74,8 @@ const reactions: Readonly<Record<MessageReaction, (p: ReactionParams) => string>
   'read-requested': (p) => `${p.to} will reply with its commitIndex once it is sure that it still leads.`,
   'read-index': (p) => `${p.to} may serve the read once it has applied entry ${p.m.index}.`,
   campaigns: (p) =>
-    `${p.to} starts an election for term ${p.after.term} at once, without a timeout or pre-vote.`,
-  'cannot-campaign': (p) => `${p.to} ignores it: it cannot start an election now.`,
+    `${p.to} starts an election for term ${p.after.term} at once, without waiting for its timer.`,
   'transfer-started': (p) => `${p.to} starts to transfer its leadership.`,
-  'transfer-ignored': (p) => `${p.to} starts no new transfer.`,
   'request-answered': (p) => `${p.to} replies at once, without adding anything to the log.`,
   'request-received': (p) => `${p.to} receives the request, but does not reply at once.`,
 }
@@ -148,6 +128,8 @@ export const selectionCard = {
   entry: (p: { index: number; term: number }) => `${p.index} (term ${p.term})`,
   notInPaper: 'The paper has no such message.',
   heartbeatNote: 'The paper uses an empty AppendEntries for this.',
+  cappedCommit: (p: { to: Name; commit: number; own: number }) =>
+    `The leader has committed up to ${p.own}, but leaderCommit is capped at its matchIndex for ${p.to}, ${p.commit}. A heartbeat checks no log, and ${p.to}’s later entries may be the wrong ones.`,
   unknownMessage: 'This run has no such message.',
   notSent: (p: { time: string }) => `It has not been sent yet. That happens at ${p.time}.`,
   inFlight: (p: { to: Name; time: string }) => `In flight: it reaches ${p.to} at ${p.time}.`,

@@ -13,6 +13,7 @@ import {
 } from '../text-part.ts'
 import { pluralize, logPointParts, termPart, termListParts, clientPart, memberListParts } from './phrases.ts'
 import { formatCommittedRange, formatTruncatedRange, MEMBER_CHANGE_VERBS } from './raft-captions.ts'
+import { formatOrigin, formatQuorumLoss, formatRoleReason } from './reasons.ts'
 import { formatLostWrites, formatWrite } from './cluster-captions.ts'
 import type { LostWrites } from '../../model/events/clients.ts'
 import { classifyFatalError } from '../../model/events/processes.ts'
@@ -39,10 +40,13 @@ export const electionExplanations = {
             return p`${free}. ${candidate}’s last entry (${logPointParts(e.theirs)}) is behind its own (${logPointParts(e.own)}), but that check is disabled.`
           return p`${free}, and ${candidate}’s last entry (${logPointParts(e.theirs)}) is not behind its own (${logPointParts(e.own)}).`
         }
-        case 'stale-log':
-          return e.own.term === e.theirs.term
-            ? p`The last terms are equal, so the longer log decides: ${e.own.index} versus ${e.theirs.index}.`
-            : p`The higher last term wins, regardless of log length: ${termPart(e.own.term)} versus ${termPart(e.theirs.term)}.`
+        case 'stale-log': {
+          const rule =
+            e.own.term === e.theirs.term
+              ? p`The last terms are equal, so the longer log decides: ${e.own.index} versus ${e.theirs.index}.`
+              : p`The higher last term wins, regardless of log length: ${termPart(e.own.term)} versus ${termPart(e.theirs.term)}.`
+          return p`${rule}${e.hasRestartedTimer === true ? p` ${memberTextPart(e.member)} restarts its election timer anyway, because the request carried a higher term.` : ''}`
+        }
         case 'already-voted':
           return p`In ${termPart(e.term)} it has already voted${e.votedFor === null ? '' : p` for ${memberTextPart(e.votedFor)}`}, and it has only one vote per term.`
         case 'has-leader':
@@ -66,22 +70,29 @@ export const electionExplanations = {
         return p`It needs a majority of both halves of the joint configuration, and in one of them too many rejected it.`
       if (e.result === 'lost')
         return p`It has ${e.grants} ${pluralize(e.grants, 'vote', 'votes')} and needs ${e.quorum}, and too many rejected it for the remaining votes to be enough.`
-      if (e.joint) return p`It has a majority of both halves of the joint configuration, and needs both.`
+      const winner = p`${formatOrigin(e)} ${memberTextPart(e.member)}`
+      if (e.joint)
+        return p`${winner} has a majority of both halves of the joint configuration, and needs both.`
       return e.pre
         ? p`${e.grants} ${pluralize(e.grants, 'member', 'members')} would vote for it, and ${e.quorum} ${pluralize(e.quorum, 'is', 'are')} enough. Now it starts the real election.`
-        : p`It has ${e.grants} ${pluralize(e.grants, 'vote', 'votes')}, and ${e.quorum} ${pluralize(e.quorum, 'is', 'are')} enough.`
+        : p`${winner} has ${e.grants} ${pluralize(e.grants, 'vote', 'votes')}, and ${e.quorum} ${pluralize(e.quorum, 'is', 'are')} enough.`
     },
   },
   'quorum-lost': {
     question: (e) => p`Why does ${memberTextPart(e.member)} give up leadership?`,
-    answer: (e) =>
-      e.joint
-        ? p`For a full election timeout, it did not hear from a majority of one half of the joint configuration, and it needs both.`
-        : p`In a full election timeout it heard from only ${e.active} ${pluralize(e.active, 'member', 'members')}, itself included, and needs ${e.quorum}.`,
+    answer: formatQuorumLoss,
   },
   role: {
     question: (e) => p`Why does ${memberTextPart(e.member)} step down?`,
-    answer: (e) => p`It saw ${termPart(e.term)}, which is higher than its own.`,
+    answer: (e) =>
+      p`${formatRoleReason(e)}${e.why === 'higher-term' ? p` ${memberTextPart(e.member)} led only ${termPart(e.oldTerm)}, so it adopts the higher term as a follower.` : ''}`,
+  },
+  'message-ignored': {
+    question: (e) => p`Why does ${memberTextPart(e.from)}’s vote not count?`,
+    answer: (e) =>
+      e.why === 'old-term'
+        ? p`It answers a campaign for ${termPart(e.sentTerm)}, and ${memberTextPart(e.member)} has moved on to ${termPart(e.ownTerm)}, in which ${memberTextPart(e.from)} may vote for someone else.`
+        : p`${memberTextPart(e.member)} has counted it already. A majority is one of voters, not of messages, which can arrive twice.`,
   },
   campaign: {
     question: (e) => p`Why does ${memberTextPart(e.member)} campaign while there is a leader?`,
@@ -101,7 +112,7 @@ export const electionExplanations = {
 export const logExplanations = {
   'append-rejected': {
     question: (e) =>
-      p`Why does ${memberTextPart(e.member)} ask ${memberTextPart(e.leader)} for earlier entries?`,
+      p`Why does ${memberTextPart(e.member)} reject ${memberTextPart(e.leader)}’s AppendEntries?`,
     answer: (e) =>
       p`The new entries follow entry ${e.prev.index} of ${termPart(e.prev.term)}, and ${memberTextPart(e.member)} has ${e.ownTerm === 0 ? 'no such entry' : p`one of ${termPart(e.ownTerm)} there`}. Accepting them would leave a gap or a fork. In this routine log repair, it rejects the AppendEntries and hints where the logs may match: at ${e.hint.index}.`,
   },
@@ -344,7 +355,7 @@ export const memberAndClientExplanations = {
       }
     },
     answer: (e) =>
-      p`Entry ${e.index} took effect when ${memberTextPart(e.member)} applied it: ${e.voters} ${pluralize(e.voters, 'voter', 'voters')}, quorum ${e.quorum}.`,
+      p`Entry ${e.index} took effect when ${memberTextPart(e.member)} applied it: ${e.voters} ${pluralize(e.voters, 'voter', 'voters')}, quorum ${e.quorum}. At that moment, ${e.running} of ${e.voters} ${pluralize(e.running, 'was', 'were')} running.`,
   },
   joint: {
     question: (e) =>

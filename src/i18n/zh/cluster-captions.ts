@@ -28,7 +28,8 @@ import {
   termPart,
   formatReplyFinding,
 } from './phrases.ts'
-import { classifyFatalError } from '../../model/events/processes.ts'
+import { ROLE_NAMES } from './reasons.ts'
+import { classifyFatalError, type ForcedStart } from '../../model/events/processes.ts'
 import type { LostWrites, WriteGroup } from '../../model/events/clients.ts'
 import { humanBytes } from '../../base/text.ts'
 
@@ -249,13 +250,24 @@ const FATAL_EXPLANATIONS: Readonly<Record<string, (text: BrandedCaptionString) =
     'torn-end': (text) => p`它读不回自己的日志，只能报错退出：“${text}”。`,
   }
 
+function describeForcedStart(
+  member: BrandedCaptionString,
+  { removed, keptLearners }: BrandedCaptionData<ForcedStart<string>>,
+): readonly RichTextPart[] {
+  const bug =
+    keptLearners.length === 0 ? '' : p`，etcd 的缺陷 #20896 漏掉了学习者 ${memberListParts(keptLearners)}`
+  return p`${b`${memberTextPart(member)} 带着 ${codeTextPart('--force-new-cluster')} 重启${bug}。`}它不经表决，${removed.length === 0 ? '直接' : p`移除 ${memberListParts(removed)}，`}成为新集群。`
+}
+
 export const processCaptions = {
   started: (e) =>
     e.resurrected !== undefined
       ? describeResurrection(e.member, e.resurrected)
-      : e.restart
-        ? p`${b`${memberTextPart(e.member)} 重启了。`}${e.last.index === 0 ? '它的 WAL 里还没有条目。' : p`它重放 WAL，恢复了${termPart(e.term)}和日志，最后是条目 ${e.last.index}（${termPart(e.last.term)}）。`}${e.repairs.map((what) => REPAIR_NOTES[what]).join('')}`
-        : p`${b`${memberTextPart(e.member)} 启动了。`}每个成员一开始都是跟随者。`,
+      : e.forced !== undefined
+        ? describeForcedStart(e.member, e.forced)
+        : e.restart
+          ? p`${b`${memberTextPart(e.member)} 重启了。`}${e.last.index === 0 ? '它的 WAL 里还没有条目。' : p`它重放 WAL，恢复了${termPart(e.term)}和日志，最后是条目 ${e.last.index}（${termPart(e.last.term)}）。`}${e.repairs.map((what) => REPAIR_NOTES[what]).join('')}`
+          : p`${b`${memberTextPart(e.member)} 启动了。`}每个成员一开始都是跟随者。`,
   crashed: (e) => {
     const head = b`${ROLE_NAMES[e.role]} ${memberTextPart(e.member)} 宕机。`
     if (e.diskFault === 'torn')
@@ -279,12 +291,6 @@ export const processCaptions = {
   resumed: (e) => p`${b`${memberTextPart(e.member)} 恢复运行。`}它开始处理排队的消息。`,
 } satisfies EventCaptionTable
 
-const ROLE_NAMES = {
-  follower: '跟随者',
-  'pre-candidate': '预候选人',
-  candidate: '候选人',
-  leader: '领导者',
-} as const
 
 /** Describes a restart that has brought back `count` truncated entries. */
 export function describeResurrection(

@@ -19,24 +19,18 @@ export const raceFact: StateClaimTemplate<ClaimOfKind<'race'>> = (f) => {
   const start = {
     first: '它的计时器最先到期。选举超时是随机的。',
     timeout: f.rows.length === 1 ? '它的计时器到期了。' : '它的计时器到期了，不过这不是第一次参选。',
-    prompted: '它是被要求参选的，没有等计时器到期。',
+    prompted: '它没有等计时器到期。',
   }[f.start]
   const later = f.rows.filter((row) => row.hasStartedLater).map(({ member }) => member)
   const behind = f.rows.filter((row) => row.isTooFarBehind).map(({ member }) => member)
   return p`${start}${later.length === 0 ? '' : p`${memberListParts(later)} 的计时器开始得更晚。`}${behind.length === 0 ? '' : p`${memberListParts(behind)} 的日志落后，不可能当选。`}`
 }
 
-export const timerRestartedFact: StateClaimTemplate<ClaimOfKind<'timer-restarted'>> = (f) =>
-  p`不过请求带来了更高的任期，所以 ${memberTextPart(f.member)} 还是重置了选举计时器。`
-
 export const uncommittedEntriesFact: StateClaimTemplate<ClaimOfKind<'uncommitted-entries'>> = (f) =>
   p`它的条目 ${entryRangeParts(f.from, f.to, f.term)} 还没有提交：去留由下一个领导者决定。`
 
 export const clientWaitFact: StateClaimTemplate<ClaimOfKind<'waited'>> = (f) =>
   p`${clientPart(f.client)}问了 ${memberTextPart(f.to)}，等了 ${formatLocalizedDuration(f.micros)}。`
-
-export const runningVotersFact: StateClaimTemplate<ClaimOfKind<'running'>> = (f) =>
-  p`当时 ${f.voters} 个里有 ${f.running} 个在运行。`
 
 export const transferProgressFact: StateClaimTemplate<ClaimOfKind<'handover'>> = (f) =>
   p`${f.last} 个条目里，${memberTextPart(f.to)} 现在有了 ${f.match} 个。`
@@ -133,7 +127,7 @@ export const CITED_RULE_TEXTS: Readonly<Record<WhyCardRuleId, WhyCardRuleText>> 
     rule: '这个任期已经有了领导者，就不再投给别人。',
     etcdDifference: '论文只看有没有投过票；etcd 还看知不知道领导者。',
   },
-  'old-term': { rule: '旧任期的请求，不起作用。' },
+  'old-term': { rule: '旧任期的请求和回复，都不起作用。' },
   'leaders-lease': {
     rule: '领导者自己，还有刚收到过它消息的成员，都不理会投票请求。这样，断开过的成员推翻不了正常工作的领导者。',
     etcdDifference: 'etcd 只在开启过半检查（CheckQuorum）时这样做，这里开着。',
@@ -221,7 +215,7 @@ export const CITED_RULE_TEXTS: Readonly<Record<WhyCardRuleId, WhyCardRuleText>> 
   'ready-learner': {
     rule: '学习者有了领导者日志的 90% 才能提升：落后的投票成员会让法定人数变大，自己却还帮不上忙。',
   },
-  'valid-change': { rule: '变更到了应用的时候，还要再查一遍：ID、地址和学习者的个数。' },
+  'valid-change': { rule: '变更到了应用的时候，还要按当时的成员列表再查一遍。' },
   joint: {
     rule: '在联合配置下，任何决定都要新旧两组投票成员分别过半同意。',
     etcdDifference: 'raft 库支持它；etcd 的接口一次只变更一个成员，它的服务器遇到这样的条目会停下。',
@@ -230,7 +224,7 @@ export const CITED_RULE_TEXTS: Readonly<Record<WhyCardRuleId, WhyCardRuleText>> 
     rule: '只有拿到领导者全部日志的成员，才会被叫去参选。超过一个选举超时还没成，领导者就作罢，继续领导。',
   },
   'transfer-campaign': {
-    rule: '应领导者要求发起的选举，会在投票请求里注明：别的成员就算还收得到领导者的消息，也会回复，而且没有预投票。',
+    rule: '应领导者要求发起的选举，会在投票请求里注明：别的成员就算还收得到领导者的消息，也会回复。',
   },
   probe: {
     rule: '跟随者收下一条追加之前，一次只发给它一条。',

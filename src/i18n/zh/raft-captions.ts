@@ -17,6 +17,7 @@ import {
   memberListParts,
   quote,
 } from './phrases.ts'
+import { formatRoleReason } from './reasons.ts'
 import { isVoteIgnored } from '../../model/events/elections.ts'
 import type { TraceEventOf } from '../../model/events/trace.ts'
 import type { EntrySummary } from '../../model/events/entry-summary.ts'
@@ -30,7 +31,7 @@ export const electionCaptions = {
       case 'pre':
         return p`${b`${memberTextPart(e.member)} 发起${termPart(e.term)}的预投票。`}先确认自己选得上，再发起正式选举。`
       case 'election':
-        return p`${b`${memberTextPart(e.member)} 发起${termPart(e.term)}的选举。`}它向其他投票成员发送 RequestVote，${needs}。`
+        return p`${b`${memberTextPart(e.member)} 发起${termPart(e.term)}的选举。`}它先投给自己，随后发送 RequestVote，${needs}。`
       case 'transfer':
         return p`${b`${memberTextPart(e.member)} 发起${termPart(e.term)}的选举。`}领导者要求它接任，${needs}。`
     }
@@ -48,11 +49,11 @@ export const electionCaptions = {
   },
   'quorum-lost': (e) =>
     p`${b`${memberTextPart(e.member)} 不再是${termPart(e.term)}的领导者。`}过半检查：${e.joint ? '新旧两个配置中，至少有一个没有过半成员响应' : p`活跃的投票成员连它自己只有 ${e.active} 个，需要 ${e.quorum} 个`}。`,
-  /** Only a leader stepping down gets a caption here. Campaigns and election wins have their own events. */
-  role: (e) =>
-    e.from === 'leader' && e.to === 'follower'
-      ? p`${b`${memberTextPart(e.member)} 不再是领导者。`}它现在是${termPart(e.term)}的跟随者。`
-      : null,
+  role: (e) => {
+    if (e.to !== 'follower' || e.why === 'election-lost') return null
+    const does = e.from === 'leader' ? '不再领导' : '放弃参选'
+    return p`${b`${memberTextPart(e.member)} ${e.why === 'higher-term' ? '看到更高的任期，' : ''}${does}。`}${formatRoleReason(e)}`
+  },
   transfer: (e) =>
     e.stage === 'begun'
       ? p`${b`${memberTextPart(e.member)} 正在把领导权移交给 ${memberTextPart(e.to)}。`}移交结束前，它不接受写入。`
@@ -93,8 +94,8 @@ export const replicationCaptions = {
     p`${b`${memberTextPart(e.member)} 截掉了${termListParts(truncatedEntryTerms(e))}的条目 ${formatTruncatedRange(e)}${formatLostWrite(e.entries)}。`}领导者的条目 ${e.from} 来自${termPart(e.newTerm)}。${formatWereCommitted(e)}`,
   'append-rejected': (e) =>
     e.hint.index === 0 && e.ownTerm === 0
-      ? p`${b`${memberTextPart(e.member)} 开始追赶。`}它的日志原本是空的，所以向 ${memberTextPart(e.leader)} 请求完整的日志。`
-      : p`${b`${memberTextPart(e.member)} 向 ${memberTextPart(e.leader)} 请求更早的条目。`}${e.ownTerm === 0 ? p`它的日志当时还没到条目 ${e.prev.index}` : p`它的条目 ${e.prev.index} 当时属于${termPart(e.ownTerm)}，而不是${termPart(e.prev.term)}`}，所以请领导者回退${e.hint.index < e.prev.index ? p`到 ${e.hint.index} ` : '后'}再试。`,
+      ? p`${b`${memberTextPart(e.member)} 开始追赶。`}它的日志原本是空的，所以 ${memberTextPart(e.leader)} 回退到日志开头。`
+      : p`${b`${memberTextPart(e.member)} 拒绝了 ${memberTextPart(e.leader)} 的 AppendEntries。`}${e.ownTerm === 0 ? p`它的日志当时还没到条目 ${e.prev.index}` : p`它的条目 ${e.prev.index} 当时属于${termPart(e.ownTerm)}，而不是${termPart(e.prev.term)}`}，所以请领导者回退${e.hint.index < e.prev.index ? p`到 ${e.hint.index} ` : '后'}再试。`,
   'append-ignored': (e) =>
     p`${b`${memberTextPart(e.member)} 已有条目 ${e.first === e.last ? p`${e.last}` : p`${e.first} 到 ${e.last}`}，日志仍然到 ${e.lastIndex}。`}较短的 AppendEntries 不会截掉条目，有冲突才会。`,
   /** Caption for a change in a follower's progress state (probe, replicate or snapshot). */

@@ -1,4 +1,6 @@
 import type { Catalog } from '../catalog.ts'
+import { formatList } from './phrases.ts'
+import { DROP_REASONS } from './reasons.ts'
 
 export const stage: Catalog<'stage'> = {
   picture: '集群',
@@ -246,8 +248,27 @@ export const why: Catalog<'why'> = {
     `${p.leader} 记录着每个跟随者的日志与自己一致到哪里，并把之后的内容都发给 ${p.name}。`,
   notElected: (p) => `${p.name} 为什么没有当选？`,
   noMajority: '它请求了投票，但没有得到过半成员的支持。',
-  reachesTooFew: (p) =>
-    `它需要 ${p.quorum} 票，却${p.reached === 1 ? '联系不上其他投票成员' : `只能联系到 ${p.reached} 个投票成员（包括自己）`}。`,
+  grants: (p) => `它需要 ${p.quorum} 票，现在有 ${p.grants} 票。`,
+  'ballot.pending': (p) => `还没有收到 ${formatList(p.names)} 的回复。`,
+  'ballot.request-dropped': (p) => `它的请求没有送达 ${formatList(p.names)}：${DROP_REASONS[p.why]}。`,
+  'ballot.reply-dropped': (p) => `${formatList(p.names)} 的票没有送达：${DROP_REASONS[p.why]}。`,
+  'ballot.stale-log': (p) => `${formatList(p.names)} 发现它的日志落后了。`,
+  'ballot.already-voted': (p) => `${formatList(p.names)} 已经投给了别人。`,
+  'ballot.has-leader': (p) => `${formatList(p.names)} 在那个任期已经有领导者了。`,
+  'ballot.lower-term': (p) => `${formatList(p.names)} 的任期已经更高。`,
+  'ballot.in-lease': (p) => `${formatList(p.names)} 还有领导者，没有理会它。`,
+  'effect.drop': '发送方不会知道。领导者会补发缺少的条目，候选人超时后会再试。',
+  'effect.delay': '安全性不依赖时间：看消息里的任期和索引，就知道它是否过时。',
+  'effect.duplicate': '这没有害处：一张票只记一次，一个条目只追加一次。',
+  'effect.link': '这期间丢掉的消息不会再来。领导者会补发缺少的条目。',
+  'effect.clock': '每个成员的计时器都按它自己的时钟走。',
+  'effect.space': '它又可以新建和扩大文件了。',
+  'effect.files': '这只涉及文件，运行中的成员不会察觉。',
+  'effect.change': '领导者要先把这个变更追加到日志里，应用之后它才生效。',
+  'effect.client': '这只改变客户端的行为。领导者已经追加的条目仍然可能提交。',
+  'effect.request': '写入要等过半成员存好，线性一致读要等过半成员确认领导者，才有回复。',
+  'effect.stream': '这个请求打开一个流，客户端不结束，它就一直开着。',
+  'effect.stop': '它会先做完手头的事，所以不丢数据。',
 }
 
 export const activities: Catalog<'activities'> = {

@@ -9,6 +9,7 @@ import {
 import { formatViolated, invariantTexts, violationCaption } from './violations.ts'
 import { electionCaptions, voteCaption, replicationCaptions, membershipCaptions } from './raft-captions.ts'
 import { requestCauses } from './request-causes.ts'
+import { ignoredCaption } from './reasons.ts'
 import { stateTexts } from './state-captions.ts'
 import { storageTexts } from './storage-captions.ts'
 import {
@@ -31,10 +32,8 @@ import {
   entryStatusCaption,
   matchIndexFact,
   raceFact,
-  timerRestartedFact,
   uncommittedEntriesFact,
   clientWaitFact,
-  runningVotersFact,
   transferProgressFact,
   readAppliedIndexFact,
   blockedOnDiskFact,
@@ -71,6 +70,7 @@ export const texts: StartupTexts = {
     ...membershipCaptions,
     ...networkCaptions,
     ...processCaptions,
+    'message-ignored': ignoredCaption,
     violation: violationCaption,
     vote: voteCaption,
   },
@@ -99,10 +99,8 @@ export const texts: StartupTexts = {
     count: () => [],
     reached: matchIndexFact,
     race: raceFact,
-    'timer-restarted': timerRestartedFact,
     'uncommitted-entries': uncommittedEntriesFact,
     waited: clientWaitFact,
-    running: runningVotersFact,
     handover: transferProgressFact,
     'read-waits': readAppliedIndexFact,
     'blocked-on-disk': blockedOnDiskFact,

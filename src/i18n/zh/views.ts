@@ -1,14 +1,10 @@
-import type { ReactionParams } from '../en/views.ts'
 import type { Catalog } from '../catalog.ts'
 import { formatLocalizedDuration, formatReplyFinding } from './phrases.ts'
-
-const ROLES = { follower: '跟随者', 'pre-candidate': '预候选人', candidate: '候选人', leader: '领导者' }
 
 const entries = (first: number, last: number): string =>
   first === last ? `条目 ${first}` : `条目 ${first}–${last}`
 const logEnd = ({ index, term }: { index: number; term: number }): string =>
   index === 0 ? '是空的' : `到 ${index}（任期 ${term}）`
-const ballot = ({ m }: ReactionParams): string => (m.type.startsWith('MsgPre') ? '预投票' : '投票')
 
 export const selectionCard: Catalog<'selectionCard'> = {
   file: {
@@ -31,14 +27,8 @@ export const selectionCard: Catalog<'selectionCard'> = {
   },
   reactions: {
     fatal: (p) => `${p.to} 处理时遇到致命错误，进程退出。`,
-    'sender-removed': (p) => `${p.to} 丢弃了它：发出它的成员已被移除。`,
-    'sender-unknown': (p) => `${p.to} 忽略了它：${p.from} 不在它的成员配置里。`,
-    'stale-term': (p) => `${p.to} 忽略了它：任期 ${p.m.term} 小于它的 currentTerm ${p.before.term}。`,
-    'stale-leader': (p) =>
-      `${p.to} 拒绝了它：任期 ${p.m.term} 小于它的 currentTerm ${p.before.term}。它在回复里把新任期告诉 ${p.from}。`,
     'newer-term': (p) =>
       `任期 ${p.m.term} 大于 ${p.to} 的 currentTerm ${p.before.term}，${p.to} 以跟随者身份进入新任期。`,
-    'wrong-role': (p) => `${p.to} 忽略了它：${ROLES[p.before.role]}不处理这种消息。`,
     'vote-granted': (p) =>
       `${p.to} 投了赞成票：它在任期 ${p.m.term} 还没投过票，自己的日志${logEnd(p.before.last)}。`,
     'vote-repeated': (p) => `${p.to} 在任期 ${p.m.term} 已经投给了 ${p.from}，于是再回复一次。`,
@@ -56,8 +46,6 @@ export const selectionCard: Catalog<'selectionCard'> = {
         : `${p.to} 忽略了它：它在选举超时之内收到过领导者 ${p.before.leader} 的消息（过半检查）。`,
     'vote-counted': (p) =>
       `${p.to} 记下这张${p.m.reject ? '反对' : '赞成'}票。它需要 ${p.quorum} 票，现在有 ${p.grants} 票。`,
-    'vote-duplicate': (p) => `${p.to} 已经记过 ${p.from} 的票，不会重复计算。`,
-    'vote-late': (p) => `${p.to} 忽略了它：这轮${ballot(p)}已经结束，它现在是${ROLES[p.before.role]}。`,
     'pre-vote-won': (p) => `${p.to} 在预投票中得到 ${p.grants} 票，已经过半，开始正式选举。`,
     'election-won': (p) => `${p.to} 得到 ${p.grants} 票，已经过半，成为任期 ${p.after.term} 的领导者。`,
     'election-lost': (p) => `${p.to} 的票不可能再过半，于是变回跟随者。`,
@@ -70,23 +58,15 @@ export const selectionCard: Catalog<'selectionCard'> = {
       `${p.to} 拒绝了它：它的条目 ${p.m.index} 属于任期 ${p.ownTerm}，而 prevLogTerm 是 ${p.m.logTerm}。`,
     'append-known': (p) =>
       `${p.to} 已经有${entries(p.m.index + 1, p.m.index + p.m.entries)}，日志仍然到 ${p.after.last.index}。只有同一索引上的任期不同，才会截掉条目。`,
-    'append-below-commit': (p) =>
-      `${p.to} 不改动日志：prevLogIndex ${p.m.index} 小于它的 commitIndex ${p.before.commit}，消息已经过时。它回复自己的 commitIndex。`,
     'append-empty': (p) => `没有要追加的条目。${p.to} 确认日志到 ${p.m.index}。`,
     heartbeat: (p) => `${p.to} 重置选举计时器，并回复。`,
     'ack-commits': (p) => `${p.to} 得知过半成员已有条目 ${p.after.commit}，于是提交到这里。`,
     'ack-advances': (p) => `${p.to} 得知 ${p.from} 的日志已复制到 ${p.m.index}。没有新的条目因此提交。`,
-    'ack-duplicate': (p) =>
-      `${p.to} 早已知道 ${p.from} 的日志复制到了 ${p.before.match}。matchIndex 不会减小，所以保持不变。`,
     'rejection-backs-up': (p) => `两份日志在 ${p.m.index} 处不一致，${p.to} 往前回退，寻找一致的位置。`,
-    'rejection-stale': (p) =>
-      `${p.to} 忽略了它：这是对早先一次尝试的回复，${p.to} 已经不在试索引 ${p.m.index} 了。`,
     'heartbeat-ack': (p) => `${p.to} 记下 ${p.from} 仍在运行。没有新条目要发给它。`,
     'heartbeat-ack-behind': (p) =>
       `${p.to} 记下 ${p.from} 仍在运行，但它只确认到 ${p.before.match}，而日志已到 ${p.before.last.index}。`,
     'snapshot-installed': (p) => `${p.to} 用快照替换自己的日志和状态。`,
-    'snapshot-known': (p) => `${p.to} 的日志里已有快照的最后一个条目，所以只是提交到 ${p.after.commit}。`,
-    'snapshot-ignored': (p) => `${p.to} 没有安装它，commitIndex 仍是 ${p.before.commit}。`,
     'proposal-appended': (p) =>
       `${p.to} 是领导者，把它追加为${entries(p.firstAppended, p.after.last.index)} 并复制出去。`,
     'proposal-dropped': (p) => `${p.to} 丢弃了它：领导者正在移交领导权或已被移除时，不接受提案。`,
@@ -94,10 +74,8 @@ export const selectionCard: Catalog<'selectionCard'> = {
     'no-leader': (p) => `${p.to} 丢弃了它：它不知道领导者是谁。`,
     'read-requested': (p) => `${p.to} 确认自己仍是领导者后，会回复它的 commitIndex。`,
     'read-index': (p) => `${p.to} 应用到条目 ${p.m.index} 之后，就可以处理这次读。`,
-    campaigns: (p) => `${p.to} 立即发起任期 ${p.after.term} 的选举，不等超时，也不做预投票。`,
-    'cannot-campaign': (p) => `${p.to} 忽略了它：它现在不能参选。`,
+    campaigns: (p) => `${p.to} 立即发起任期 ${p.after.term} 的选举，不等超时。`,
     'transfer-started': (p) => `${p.to} 开始移交领导权。`,
-    'transfer-ignored': (p) => `${p.to} 没有开始新的移交。`,
     'request-answered': (p) => `${p.to} 直接回复，不写日志。`,
     'request-received': (p) => `${p.to} 收到了请求，但没有立即回复。`,
   },
@@ -124,6 +102,8 @@ export const selectionCard: Catalog<'selectionCard'> = {
   entry: (p) => `${p.index}（任期 ${p.term}）`,
   notInPaper: '论文里没有这种消息。',
   heartbeatNote: '论文用不带条目的 AppendEntries 做心跳。',
+  cappedCommit: (p) =>
+    `领导者已提交到 ${p.own}，但 leaderCommit 不能超过它为 ${p.to} 记录的 matchIndex ${p.commit}。心跳不检查日志，${p.to} 后面的条目可能是错的。`,
   unknownMessage: '这次运行里没有这条消息。',
   notSent: (p) => `还没有发出，发送时间是 ${p.time}。`,
   inFlight: (p) => `传输中，将在 ${p.time} 到达 ${p.to}。`,

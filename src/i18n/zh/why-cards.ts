@@ -13,6 +13,7 @@ import {
 } from '../text-part.ts'
 import { logPointParts, termPart, termListParts, clientPart, memberListParts, quote } from './phrases.ts'
 import { formatCommittedRange, formatTruncatedRange, MEMBER_CHANGE_VERBS } from './raft-captions.ts'
+import { formatOrigin, formatQuorumLoss, formatRoleReason } from './reasons.ts'
 import { formatLostWrites, formatWrite } from './cluster-captions.ts'
 import type { LostWrites } from '../../model/events/clients.ts'
 import { classifyFatalError } from '../../model/events/processes.ts'
@@ -37,10 +38,13 @@ export const electionExplanations = {
             return p`${free}。${candidate} 的最后一个条目（${logPointParts(e.theirs)}）比它自己的（${logPointParts(e.own)}）旧，但这项检查已经关闭。`
           return p`${free}，${candidate} 的最后一个条目（${logPointParts(e.theirs)}）也不比它自己的（${logPointParts(e.own)}）旧。`
         }
-        case 'stale-log':
-          return e.own.term === e.theirs.term
-            ? p`最后一个条目的任期相同，就看谁的日志长：${e.own.index} 对 ${e.theirs.index}。`
-            : p`看最后一个条目的任期，日志多长都没用：${termPart(e.own.term)}对${termPart(e.theirs.term)}。`
+        case 'stale-log': {
+          const rule =
+            e.own.term === e.theirs.term
+              ? p`最后一个条目的任期相同，就看谁的日志长：${e.own.index} 对 ${e.theirs.index}。`
+              : p`看最后一个条目的任期，日志多长都没用：${termPart(e.own.term)}对${termPart(e.theirs.term)}。`
+          return p`${rule}${e.hasRestartedTimer === true ? p`请求带着更高的任期，所以 ${memberTextPart(e.member)} 还是重置了选举计时器。` : ''}`
+        }
         case 'already-voted':
           return p`在${termPart(e.term)}它已经投${e.votedFor === null ? '过票' : p`给了 ${memberTextPart(e.votedFor)}`}，而它只有一票。`
         case 'has-leader':
@@ -65,22 +69,27 @@ export const electionExplanations = {
       if (e.result === 'lost' && e.joint) return p`新旧两个配置都要过半，而其中一边不投给它的太多了。`
       if (e.result === 'lost')
         return p`它得到 ${e.grants} 票，需要 ${e.quorum} 票；不投给它的太多，剩下的凑不够了。`
-      if (e.joint) return p`新旧两个配置都要过半，它都拿到了。`
+      if (e.joint) return p`${formatOrigin(e)}新旧两个配置都要过半，${memberTextPart(e.member)} 都拿到了。`
       return e.pre
         ? p`有 ${e.grants} 个成员愿意投给它，${e.quorum} 个就够了。现在它才正式参选。`
-        : p`它得到 ${e.grants} 票，${e.quorum} 票就够了。`
+        : p`${formatOrigin(e)}${memberTextPart(e.member)} 得到 ${e.grants} 票，${e.quorum} 票就够了。`
     },
   },
   'quorum-lost': {
     question: (e) => p`${memberTextPart(e.member)} 为什么不再领导？`,
-    answer: (e) =>
-      e.joint
-        ? p`整整一个选举超时里，新旧两个配置，至少有一个没有过半成员响应它。`
-        : p`整整一个选举超时里，响应它的成员，连它自己只有 ${e.active} 个，需要 ${e.quorum} 个。`,
+    answer: formatQuorumLoss,
   },
   role: {
     question: (e) => p`${memberTextPart(e.member)} 为什么不再领导？`,
-    answer: (e) => p`它收到的消息来自${termPart(e.term)}，比它自己的任期高。`,
+    answer: (e) =>
+      p`${formatRoleReason(e)}${e.why === 'higher-term' ? p`${memberTextPart(e.member)} 领导的只是${termPart(e.oldTerm)}，所以它以跟随者身份进入更高的任期。` : ''}`,
+  },
+  'message-ignored': {
+    question: (e) => p`${memberTextPart(e.from)} 的票为什么不算数？`,
+    answer: (e) =>
+      e.why === 'old-term'
+        ? p`这张票投的是${termPart(e.sentTerm)}，而 ${memberTextPart(e.member)} 已经到了${termPart(e.ownTerm)}。在新任期里，${memberTextPart(e.from)} 可以投给别人。`
+        : p`${memberTextPart(e.member)} 已经记过这张票。过半数的是成员，不是消息：消息可能重复。`,
   },
   campaign: {
     question: (e) => p`明明有领导者，${memberTextPart(e.member)} 为什么还参选？`,
@@ -97,7 +106,7 @@ export const electionExplanations = {
 
 export const logExplanations = {
   'append-rejected': {
-    question: (e) => p`${memberTextPart(e.member)} 为什么向 ${memberTextPart(e.leader)} 请求更早的条目？`,
+    question: (e) => p`${memberTextPart(e.member)} 为什么拒绝 ${memberTextPart(e.leader)} 的 AppendEntries？`,
     answer: (e) =>
       p`新条目接在${termPart(e.prev.term)}的条目 ${e.prev.index} 后面，而 ${memberTextPart(e.member)} ${e.ownTerm === 0 ? '没有这个条目' : p`那里的条目是${termPart(e.ownTerm)}的`}。收下的话，日志不是缺一段，就是分了叉。这是常规的日志修复：它拒绝这次 AppendEntries，并提示两份日志也许到 ${e.hint.index} 是一致的。`,
   },
@@ -332,7 +341,7 @@ export const memberAndClientExplanations = {
       }
     },
     answer: (e) =>
-      p`${memberTextPart(e.member)} 应用条目 ${e.index} 时，它就生效了：${e.voters} 个投票成员，法定人数 ${e.quorum}。`,
+      p`${memberTextPart(e.member)} 应用条目 ${e.index} 时，它就生效了：${e.voters} 个投票成员，法定人数 ${e.quorum}。当时 ${e.voters} 个里有 ${e.running} 个在运行。`,
   },
   joint: {
     question: (e) => (e.stage === 'entered' ? p`为什么现在要两边都过半？` : p`为什么又只要一边过半？`),

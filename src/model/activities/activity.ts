@@ -19,8 +19,8 @@ export interface Milestone {
   readonly cause: Pos | null
   /** The status of a request's activity, if this milestone changes it. */
   readonly status?: ActivityStatus
-  /** Set for a campaign that its member's election timer has started. */
-  readonly hasTimedOut?: true
+  /** For a campaign, the first candidate of the members that have campaigned or voted together. Their tries share a row. */
+  readonly side?: Name
   /** The facts for its caption, if that says more than the event's own. */
   readonly summary?: MilestoneSummary
   /** The requests that it ends, or whose fate it decides, as they are after its step. They may belong to other activities. */

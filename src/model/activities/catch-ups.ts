@@ -6,9 +6,20 @@ import { latestPos } from './activity.ts'
 import type { Finding } from './finding.ts'
 import type { MilestoneName } from './milestones.ts'
 
-/** The members that are catching up. `isNews` is set if one has joined, or has restarted under the present leader. */
+/**
+ * The members that are catching up. `isNews` is set if one has joined, has restarted under the present leader, or has
+ * restarted and turned out to be behind.
+ */
 export function createCatchUps() {
-  return new Map<Name, { readonly activity: number; readonly cause: Pos | null; readonly isNews: boolean }>()
+  return new Map<
+    Name,
+    {
+      readonly activity: number
+      readonly cause: Pos | null
+      readonly hasStarted: boolean
+      readonly isNews: boolean
+    }
+  >()
 }
 
 /** @param cause The position of the latest fault or repair, or of the member's start. A write may reveal that a member is behind, but is not the reason. */
@@ -21,13 +32,19 @@ export function recognizeCatchUp(
   const join = (name: MilestoneName, member: Name, isNews = false): Finding => {
     const known = members.get(member)
     const of = { activity: known?.activity ?? event.id, cause: latestPos(known?.cause ?? null, cause) }
-    members.set(member, { ...of, isNews: isNews || known?.isNews === true })
+    const hasStarted = name === 'started' || known?.hasStarted === true
+    const isBehind = hasStarted && name !== 'started' && name !== 'replayed'
+    members.set(member, { ...of, hasStarted, isNews: isNews || isBehind || known?.isNews === true })
     return { name, ...of }
   }
   switch (event.kind) {
     case 'started':
       members.delete(event.member)
       return event.at > 0 ? join('started', event.member, event.restart && leader !== null) : null
+    case 'role':
+      // A leader has nothing to catch up with.
+      if (event.to === 'leader') members.delete(event.member)
+      return null
     case 'append-rejected': {
       // The answer to a leader that has just gone begins nothing.
       if (leader === null) return null

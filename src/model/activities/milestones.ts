@@ -89,13 +89,17 @@ export const MILESTONES = {
   configured: { kind: 'membership', rank: 'news', hold: 0.8, motion: 1, span: 20 },
   joint: { kind: 'membership', rank: 'news', motion: 2.2 },
 
+  // A leader that nobody has replaced sees a higher term.
+  deposed: { kind: 'election', rank: 'news', motion: 3.5 },
   'stale-log': { kind: 'election', rank: 'news', hold: 2.2, motion: 0.3, span: 5 },
   'stale-logs': { kind: 'election', rank: 'news', motion: 3.5, span: 20, round: 30 },
   'vote-rejected': { kind: 'election', rank: 'news', hold: 1.2, motion: 0.8, span: 60, maxCues: 1 },
+  'vote-ignored': { kind: 'election', rank: 'news', motion: 3.5, span: 60 },
+  'campaign-refused': { kind: 'election', rank: 'news', motion: 3 },
   won: { kind: 'election', rank: 'urgent', motion: 1.8, span: 50, maxCues: ENDLESS },
   defeated: { kind: 'election', rank: 'news', motion: 1.8 },
   'quorum-lost': { kind: 'election', rank: 'news', motion: 1.8 },
-  'stepped-down': { kind: 'election', rank: 'news', motion: 1.5 },
+  'stepped-down': { kind: 'election', rank: 'news', motion: 1.9 },
   transfer: { kind: 'election', rank: 'news', motion: 1.9, span: 100 },
   'pre-vote': { kind: 'election', rank: 'opening', motion: 1.8, span: 100 },
   campaign: { kind: 'election', rank: 'opening', motion: 3.2, span: 100 },

@@ -128,8 +128,8 @@ test('only a campaign that a timer has started has timed out', () => {
   const timeouts = (...inputs: Timed[]) =>
     ActivityRecognizer.start(DEFAULT_RECORDING.config)
       .observe(trace(inputs, 3))
-      .milestones.flatMap(({ event, hasTimedOut }) =>
-        event.kind === 'campaign' && event.at >= START ? hasTimedOut === true : [],
+      .milestones.flatMap(({ event }) =>
+        event.kind === 'campaign' && event.at >= START ? event.trigger === 'timeout' : [],
       )
   expect(timeouts([0, { kind: 'transfer', member: 'n1' }], [8, crash('n5')])).toEqual([false])
   expect(timeouts([0, { kind: 'campaign', member: 'n1' }])).toEqual([false])

@@ -97,9 +97,11 @@ function groupMilestones(milestones: readonly Milestone[]): readonly ActivityRow
       .toSorted((a, b) => b.at - a.at)[0]
     if (whole !== undefined && event.at - whole.at <= MAX_SIDE_EFFECT_MICROS) return whole.row
     const series = (SERIES as Partial<Record<MilestoneName, Series>>)[name]
-    if (isAtInput(milestone)) openSeries.clear()
-    // A candidate's row ends with its win, and another candidate has its own.
-    const key = event.kind === 'campaign' ? `${series} ${event.member}` : series
+    // A request changes nothing about an election that keeps failing.
+    if (isAtInput(milestone))
+      for (const [key, open] of openSeries)
+        if (open.series !== 'campaign' || event.kind !== 'client-sent') openSeries.delete(key)
+    const key = milestone.side === undefined ? series : series && `${series} ${milestone.side}`
     const open = key === undefined ? undefined : openSeries.get(key)
     if (open !== undefined) return open
     const { kind } = getMilestoneRow(milestone)

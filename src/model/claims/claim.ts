@@ -43,8 +43,6 @@ export type ClusterStateClaim =
       readonly position: number
       readonly to: number
     }
-  /** A rejected vote request carried a higher term, which reset the member's election timer. */
-  | { readonly kind: 'timer-restarted'; readonly member: Name }
   /** The range of entries that a leader had appended but not committed when it stepped down. */
   | {
       readonly kind: 'uncommitted-entries'
@@ -60,7 +58,6 @@ export type ClusterStateClaim =
       readonly to: Name
       readonly micros: SimMicros
     }
-  | { readonly kind: 'running'; readonly running: number; readonly voters: number }
   /** The match index of a leadership transfer's target, compared with the leader's last index. */
   | { readonly kind: 'handover'; readonly to: Name; readonly match: number; readonly last: number }
   | { readonly kind: 'read-waits'; readonly member: Name; readonly applied: number }

@@ -1,7 +1,15 @@
-import type { RaftRole, VoteRejectReason, MessageType, TermAndIndex } from '../raft-state.ts'
+import type {
+  CampaignTrigger,
+  RaftRole,
+  RoleChangeReason,
+  VoteRejectReason,
+  MessageType,
+  TermAndIndex,
+} from '../raft-state.ts'
 import type { Name } from '../name.ts'
 import type { SimMicros } from '../position.ts'
 import type { TraceEventSpecTable } from './event-spec.ts'
+import type { MessageDropReason } from './network.ts'
 
 /** A member's election timer: the randomized timeout that it drew, and the time that is left. */
 export interface RaceTimer {
@@ -9,6 +17,26 @@ export interface RaceTimer {
   readonly timeout: SimMicros
   readonly left: SimMicros
 }
+
+/** Why a heartbeat did not restart a member's election timer: it was dropped, or its term was below the member's. */
+export type MissedHeartbeatReason = Exclude<MessageDropReason, 'down'> | 'old-term'
+
+/** Why a member campaigned. `leader` is the member that was last elected before that. */
+export type CampaignOrigin =
+  | { readonly why: 'told' | 'no-leader' }
+  | { readonly why: 'higher-term'; readonly leader: Name; readonly by: Name }
+  | {
+      /** With `late`, the leader was running and nothing was dropped, but no heartbeat arrived in time. */
+      readonly why:
+        | 'transfer'
+        | 'exited'
+        | 'quorum-lost'
+        | 'paused'
+        | 'slow-disk'
+        | 'late'
+        | MissedHeartbeatReason
+      readonly leader: Name
+    }
 
 export type ElectionEvent =
   /** `timers` are all that were running then, including the member's own. */
@@ -19,14 +47,14 @@ export type ElectionEvent =
       readonly ticks: number
       readonly timers: readonly RaceTimer[]
     }
-  | {
+  | ({
       readonly kind: 'role'
       readonly member: Name
       readonly from: RaftRole
       readonly to: RaftRole
       readonly term: number
       readonly lead: Name | null
-    }
+    } & RoleChangeReason<Name>)
   | {
       readonly kind: 'term'
       readonly member: Name
@@ -44,6 +72,7 @@ export type ElectionEvent =
       readonly kind: 'campaign'
       readonly member: Name
       readonly type: 'pre' | 'election' | 'transfer'
+      readonly trigger: CampaignTrigger
       readonly term: number
       readonly joint: boolean
       readonly quorum: number
@@ -67,6 +96,8 @@ export type ElectionEvent =
       readonly ownTerm: number
       readonly leads: boolean
       readonly leaseTicksLeft: number
+      /** Set if the request's higher term has restarted the voter's election timer. */
+      readonly hasRestartedTimer?: true
     }
   | {
       readonly kind: 'tally'
@@ -88,6 +119,7 @@ export type ElectionEvent =
       readonly joint: boolean
       readonly grants: number
       readonly quorum: number
+      readonly origin: CampaignOrigin
       /** As in its `campaign`. */
       readonly isFirst?: true
     }

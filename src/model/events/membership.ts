@@ -15,6 +15,8 @@ export type MembershipEvent =
       readonly voters: number
       readonly quorum: number
       readonly learners: number
+      /** How many of the `voters` are running. */
+      readonly running: number
       /** The number of voters and the quorum before the change. Set if it added or removed one voter, outside a joint configuration. */
       readonly before?: { readonly voters: number; readonly quorum: number }
       /** Set if the subject runs on a machine that did not exist before. */

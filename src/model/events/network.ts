@@ -1,6 +1,6 @@
 import type { Name } from '../name.ts'
 import type { TraceEventSpecTable } from './event-spec.ts'
-import type { MessageType } from '../raft-state.ts'
+import type { IgnoreReason, MessageType } from '../raft-state.ts'
 import type { SimMicros } from '../position.ts'
 
 type Groups = readonly (readonly Name[])[]
@@ -35,10 +35,22 @@ export type NetworkEvent =
       readonly to: Name
       readonly why: MessageDropReason
     }
+  /** `member` does not act on a message. `from` is `member` itself for a MsgHup, and the target for a MsgTransferLeader. */
+  | ({
+      readonly kind: 'message-ignored'
+      readonly member: Name
+      readonly from: Name
+      readonly type: MessageType
+    } & IgnoreReason)
 
 /** Filters heartbeats out of the event log, which they would flood. */
 const isNotHeartbeat = ({ type }: { readonly type: FlightMessageType }): boolean =>
   type !== 'MsgHeartbeat' && type !== 'MsgHeartbeatResp'
+
+/** Returns whether a member has ignored a vote that it would be unsafe to count: an old one, or a duplicate. */
+export function isInvalidVote({ type, why }: { readonly type: MessageType; readonly why: string }): boolean {
+  return type.endsWith('VoteResp') && (why === 'old-term' || why === 'duplicate-vote')
+}
 
 /**
  * Specs of link and message events. In these events, `msg` is the message number and `sent` is the ID of its send
@@ -73,6 +85,13 @@ export const NETWORK_EVENT_SPECS = {
     hashed: ['msg'],
     display: 'captioned',
     isListed: isNotHeartbeat,
+  },
+  'message-ignored': {
+    hashed: null,
+    display: 'captioned',
+    // Every write ends with acknowledgments that say nothing new.
+    isListed: (event) => isNotHeartbeat(event) && event.why !== 'old-ack',
+    why: { when: isInvalidVote, scene: null },
   },
 } satisfies TraceEventSpecTable<NetworkEvent>
 

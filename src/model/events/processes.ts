@@ -14,6 +14,12 @@ export type ProcessStopReason = 'removed' | 'fatal' | 'clean'
  */
 export type StartupRepair = 'log' | 'snapshot'
 
+/** The members that `--force-new-cluster` removes, and the learners that it overlooks (etcd issue 20896). */
+export interface ForcedStart<Member> {
+  readonly removed: readonly Member[]
+  readonly keptLearners: readonly Member[]
+}
+
 export type ProcessLifecycleEvent =
   | {
       readonly kind: 'started'
@@ -26,6 +32,8 @@ export type ProcessLifecycleEvent =
       readonly repairs: readonly StartupRepair[]
       /** The number of entries that Raft had discarded and the replay has brought back (etcd issue 22442), if any. */
       readonly resurrected?: number
+      /** Set for a start with `--force-new-cluster`. */
+      readonly forced?: ForcedStart<Name>
     }
   | {
       readonly kind: 'crashed'

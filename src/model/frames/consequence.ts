@@ -99,8 +99,8 @@ function findCause(event: TraceEvent, world: World): Cause | null {
       return { cause: 'partition', cutOff: up.filter((name) => !connected.includes(name)) }
     }
     case 'started': {
-      const { member, restart, repairs, resurrected, last } = event
-      return !restart || repairs.length > 0 || resurrected !== undefined || state() === 'led'
+      const { member, restart, repairs, resurrected, forced, last } = event
+      return !restart || repairs.length > 0 || (resurrected ?? forced) !== undefined || state() === 'led'
         ? null
         : { cause: 'return', member, replayedTo: last.index === 0 ? null : last.index }
     }

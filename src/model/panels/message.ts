@@ -1,5 +1,6 @@
 import type { EntrySummary } from '../events/entry-summary.ts'
 import type { MessageDropReason, MessageSentEvent } from '../events/network.ts'
+import type { TraceEventOf } from '../events/trace.ts'
 import type { Name } from '../name.ts'
 import type { RaftRole, TermAndIndex, VoteRejectReason } from '../raft-state.ts'
 import type { SimMicros } from '../position.ts'
@@ -17,6 +18,8 @@ export interface MessageDetails {
   readonly entries: readonly EntrySummary[]
   /** For a rejected append, the last index at which the logs may match. */
   readonly rejectHint: number
+  /** For a heartbeat whose commit index is capped, the leader's own. Otherwise null. */
+  readonly uncappedCommit: number | null
   /** For a snapshot, the last entry that it covers. */
   readonly snapshot: TermAndIndex | null
   /** For a client's message, the request as an etcdctl command. Otherwise ''. */
@@ -40,7 +43,8 @@ export type MessageFate =
 export interface MessageDelivery {
   readonly kind: 'delivered'
   readonly at: SimMicros
-  readonly reaction: MessageReaction
+  /** What the member did, or the event that says why it did nothing. */
+  readonly reaction: MessageReaction | MessageRefusal
   readonly before: ReceiverState
   /** Equal to `before` if the message made the process exit. */
   readonly after: ReceiverState
@@ -52,6 +56,8 @@ export interface MessageDelivery {
   readonly grants: number
   readonly quorum: number
 }
+
+export type MessageRefusal = TraceEventOf<'message-ignored' | 'snapshot-ignored'>
 
 export interface ReceiverState {
   readonly role: RaftRole
@@ -68,19 +74,12 @@ export interface ReceiverState {
 /** The branch that a member took for a message. The texts in `i18n/<lang>/views.ts` describe each one. */
 export type MessageReaction =
   | 'fatal'
-  | 'sender-removed'
-  | 'sender-unknown'
-  | 'stale-term'
-  | 'stale-leader'
   | 'newer-term'
-  | 'wrong-role'
   | 'vote-granted'
   | 'vote-repeated'
   | 'pre-vote-granted'
   | `vote-${VoteRejectReason}`
   | 'vote-counted'
-  | 'vote-duplicate'
-  | 'vote-late'
   | 'pre-vote-won'
   | 'election-won'
   | 'election-lost'
@@ -89,19 +88,14 @@ export type MessageReaction =
   | 'append-gap'
   | 'append-conflict'
   | 'append-known'
-  | 'append-below-commit'
   | 'append-empty'
   | 'heartbeat'
   | 'ack-commits'
   | 'ack-advances'
-  | 'ack-duplicate'
   | 'rejection-backs-up'
-  | 'rejection-stale'
   | 'heartbeat-ack'
   | 'heartbeat-ack-behind'
   | 'snapshot-installed'
-  | 'snapshot-known'
-  | 'snapshot-ignored'
   | 'proposal-appended'
   | 'proposal-dropped'
   | 'forwarded'
@@ -109,8 +103,6 @@ export type MessageReaction =
   | 'read-requested'
   | 'read-index'
   | 'campaigns'
-  | 'cannot-campaign'
   | 'transfer-started'
-  | 'transfer-ignored'
   | 'request-answered'
   | 'request-received'

@@ -4,6 +4,7 @@ import type { SequenceData, SequenceQuery } from './sequence.ts'
 import type { SimMicros } from '../position.ts'
 import type { TabCompletions, ConsoleView, RequestLifecycleStep } from './console.ts'
 import type { DataDirExportView, DataDirExportQuery, DiskFilesView, DiskPanelQuery } from './disk.ts'
+import type { CampaignReport } from './campaign.ts'
 import type { LeasesAndWatchers } from './leases-and-watchers.ts'
 import type { WhyCardData, WhyCardQuery } from '../claims/why-card.ts'
 import type { SourceLineDecision } from '../claims/code-decision.ts'
@@ -43,6 +44,8 @@ export type PanelResponse =
       readonly failure?: RequestFailure | null
       readonly code: SourceLineDecision | null
       readonly world: World
+      /** Set if the event is a campaign without a card. */
+      readonly campaign?: CampaignReport
     }
 
 /** The response type for a given panel query. */

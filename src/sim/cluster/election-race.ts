@@ -4,6 +4,7 @@ import type { RaftStatus } from '../../etcd/raft/status.ts'
 import type { RaceTimer } from '../../model/events/elections.ts'
 import type { ElectionTimerView } from '../../model/frames/world.ts'
 import type { SimMicros } from '../../model/position.ts'
+import { findTimeoutOrigin } from './campaign-origin.ts'
 import type { SimClusterState } from './cluster-state.ts'
 import { isLinkUp } from './reachability.ts'
 import type { SimMember } from './member.ts'
@@ -34,23 +35,29 @@ export function listRaceTimers(
   })
 }
 
-/** Records that a member starts a campaign. `events` are the Raft events of one call, and `index` is the campaign's. */
+/** Records that a member starts a campaign. `events` are the Raft events of that call. */
 export function recordCampaign(
   cluster: SimClusterState,
   member: SimMember,
+  { trigger }: Extract<RaftEvent, { readonly kind: 'campaign' }>,
   events: readonly RaftEvent[],
-  index: number,
 ): void {
-  const cause = events.slice(0, index).findLast(({ kind }) => kind === 'timer-fired' || kind === 'election')
-  // A won pre-vote starts the second half of the same campaign.
-  if (cause?.kind !== 'election') {
+  const fired = events.find((event) => event.kind === 'timer-fired')
+  if (trigger === 'timeout' && fired !== undefined) {
+    const startedAt: SimMicros = cluster.at - fired.ticks * member.tickMicros
     const hadLeader = events.some((event) => event.kind === 'lead' && event.lead === null)
-    const since: SimMicros =
-      hadLeader && cause?.kind === 'timer-fired' ? cluster.at - cause.ticks * member.tickMicros : 0
     const hasRival = cluster.members.some(
-      (other) => other.campaignedAt >= since && isLinkUp(cluster, other, member),
+      (other) => other.campaignedAt >= (hadLeader ? startedAt : 0) && isLinkUp(cluster, other, member),
     )
-    member.timedOutFirst = cause !== undefined && cluster.members.length > 1 && !hasRival
+    member.timedOutFirst = cluster.members.length > 1 && !hasRival
+    member.campaignOrigin = findTimeoutOrigin(cluster, member, startedAt + member.tickMicros)
+  } else if (trigger !== 'pre-vote-won') {
+    const received = cluster.trace.get(cluster.cause)
+    member.timedOutFirst = false
+    member.campaignOrigin =
+      trigger === 'transfer' && received?.kind === 'received'
+        ? { why: trigger, leader: received.from }
+        : { why: 'told' }
   }
   member.campaignedAt = cluster.at
 }

@@ -23,6 +23,7 @@ import { buildHashKvResponse } from '../../etcd/server/rpc/maintenance.ts'
 import type { ServerLogLine } from '../../etcd/server/server-log-line.ts'
 import type { ServerState } from '../../etcd/server/server-state.ts'
 import type { RaftEvent } from '../../etcd/raft/raft-event.ts'
+import { recordLeadership } from './campaign-origin.ts'
 import type { SimClusterState } from './cluster-state.ts'
 import { listRaceTimers, recordCampaign } from './election-race.ts'
 import { emitLogLine } from './log-lines.ts'
@@ -91,9 +92,13 @@ class MemberHost implements ServerHost {
         cluster.emit({ member: member.name, ...event, timers: listRaceTimers(cluster, member, event.ticks) })
         continue
       }
-      if (event.kind === 'campaign') recordCampaign(cluster, member, events, events.indexOf(event))
-      const facts = raftEventToTrace(member.name, event, this.nameOf, this.describeEntries)
+      if (event.kind === 'campaign') recordCampaign(cluster, member, event, events)
+      const facts =
+        event.kind === 'election'
+          ? { member: member.name, ...event, origin: member.campaignOrigin }
+          : raftEventToTrace(member.name, event, this.nameOf, this.describeEntries)
       if (facts === null) continue
+      recordLeadership(cluster, member, facts)
       const isFirst = (facts.kind === 'campaign' || facts.kind === 'election') && member.timedOutFirst
       cluster.emit(isFirst ? { ...facts, isFirst } : facts)
       if (event.kind === 'role' && event.to === 'leader') startWorkload(cluster)

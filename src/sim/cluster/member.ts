@@ -1,5 +1,6 @@
 import type { Id64 } from '../../base/id64.ts'
 import type { ClusterBootstrapFlags } from '../../model/recording/initial-cluster.ts'
+import type { CampaignOrigin, MissedHeartbeatReason } from '../../model/events/elections.ts'
 import type { Name } from '../../model/name.ts'
 import type { ServerFlags } from '../../model/recording/server-settings.ts'
 import type { SimMicros } from '../../model/position.ts'
@@ -60,6 +61,16 @@ export class SimMember {
   /** When its latest campaign began, and whether its timer had run out before any other member campaigned. */
   campaignedAt: SimMicros = Number.MIN_SAFE_INTEGER
   timedOutFirst = false
+  campaignOrigin: CampaignOrigin = { why: 'no-leader' }
+  /** Its latest time as leader. `end` is set if it has stepped down. */
+  tenure: { readonly since: SimMicros; readonly incarnation: number; readonly end?: CampaignOrigin } | null =
+    null
+  /** The latest heartbeat that was sent to it in vain. */
+  missedHeartbeat: {
+    readonly from: Name
+    readonly at: SimMicros
+    readonly why: MissedHeartbeatReason
+  } | null = null
   sync: { readonly startedAt: SimMicros; readonly doneAt: SimMicros } | null = null
   clock = MachineClock.ACCURATE
   /** True if the latest process was started with `--unsafe-no-fsync`. */

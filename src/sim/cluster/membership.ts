@@ -71,6 +71,7 @@ function applyMemberChange(
     voters: state.voters.length,
     quorum: configuredQuorum(cluster.config, state.voters.length),
     learners: state.learners.length,
+    running: state.voters.filter((voter) => cluster.memberById(voter)?.status === 'running').length,
     ...(!isJoint &&
       before !== state.voters.length && {
         before: { voters: before, quorum: configuredQuorum(cluster.config, before) },

@@ -165,6 +165,9 @@ export function dropFlight(cluster: SimClusterState, id: number, why: MessageDro
   const { sentId, type, from, to, sentAt, request } = flight
   cluster.flights.delete(id)
   cluster.emit({ kind: 'dropped', msg: id, sent: sentId, type, from, to, why })
+  // A member that is down has no timer for it to restart.
+  if (type === 'MsgHeartbeat' && why !== 'down')
+    cluster.member(to).missedHeartbeat = { from, at: cluster.at, why }
   if (type === 'ClientRequest') return notifyForwardedRequestLost(cluster, cluster.find(from), request)
   if (type !== 'MsgSnap') return
   // A refused connection is noticed immediately, a silent one only when it times out.

@@ -1,4 +1,5 @@
 import { assert } from '../../base/assert.ts'
+import type { Id64 } from '../../base/id64.ts'
 import type { Member } from '../../etcd/pb/membership.ts'
 import { resolveServerConfig } from '../../model/recording/server-settings.ts'
 import { getReleaseBehavior } from '../../model/releases/releases.ts'
@@ -66,7 +67,9 @@ export function startProcess(cluster: SimClusterState, member: SimMember, forceN
   const wallMillis = cluster.config.epochMs + Math.floor(now / 1000)
   const started = startServer(options, member.disk, now, wallMillis)
   if (!started.ok) return exitWithFatalError(cluster, member, started.error)
-  const { server, lines, repairs, resurrected } = started.value
+  const { server, lines, repairs, resurrected, forced } = started.value
+  const names = (ids: readonly Id64[]) =>
+    ids.map(createMemberNameResolver((one) => cluster.resolveId(one))).sort()
   cluster.hasResurrectedEntries ||= resurrected > 0
   member.server = server
   const { term, lastTerm, lastIndex, committed } = server.node.status()
@@ -82,6 +85,7 @@ export function startProcess(cluster: SimClusterState, member: SimMember, forceN
     commit: committed,
     repairs,
     ...(resurrected > 0 && { resurrected }),
+    ...(forced && { forced: { removed: names(forced.removed), keptLearners: names(forced.keptLearners) } }),
   })
   const { membership, applied, consistentIndex } = server
   if (recovers) {

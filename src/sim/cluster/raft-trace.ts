@@ -12,14 +12,18 @@ import type { RaftEvent } from '../../etcd/raft/raft-event.ts'
  */
 export function raftEventToTrace(
   member: Name,
-  event: Exclude<RaftEvent, { readonly kind: 'timer-fired' }>,
+  event: Exclude<RaftEvent, { readonly kind: 'timer-fired' | 'election' }>,
   nameOf: (id: Id64) => Name,
   describeEntries: (event: Extract<RaftEvent, { readonly entries: unknown }>) => readonly EntrySummary[],
 ): TraceEventData | null {
   const nameOrNull = (id: Id64 | null): Name | null => (id === null ? null : nameOf(id))
   switch (event.kind) {
-    case 'role':
-      return { member, ...event, lead: nameOrNull(event.lead) }
+    case 'role': {
+      const lead = nameOrNull(event.lead)
+      return 'by' in event ? { member, ...event, lead, by: nameOf(event.by) } : { member, ...event, lead }
+    }
+    case 'message-ignored':
+      return { member, ...event, from: nameOf(event.from) }
     case 'term':
       return { member, ...event, by: nameOrNull(event.by) }
     case 'lead':
@@ -51,7 +55,6 @@ export function raftEventToTrace(
     case 'append-ignored':
     case 'snapshot-ignored':
     case 'campaign':
-    case 'election':
     case 'quorum-lost':
       return { member, ...event }
     case 'committed':

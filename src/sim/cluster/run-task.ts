@@ -115,6 +115,13 @@ function arrive(cluster: SimClusterState, task: SimTask, id: number): void {
   cluster.emitStamped({ id: cluster.nextId, at, seq, cause, kind: 'received', msg: id, sent, type, from, to })
   if (member === undefined) return receiveClientReply(cluster, flight)
   if (message !== null && member.server?.membership.isRemoved(message.from) === true) {
+    cluster.emit({
+      kind: 'message-ignored',
+      member: to,
+      from: cluster.resolveId(message.from)?.name ?? from,
+      type: message.type,
+      why: 'removed-sender',
+    })
     // A forwarded proposal keeps its originator's ID, so do not reject a member that only forwarded it.
     const sender = cluster.find(from)
     if (sender?.id === message.from) rejectRemovedMember(cluster, member, sender)
@@ -126,6 +133,8 @@ function arrive(cluster: SimClusterState, task: SimTask, id: number): void {
     withMemberServer(cluster, member, (server, host) => {
       kept = receiveSnapshot(server, message, db, host)
     })
+    if (!kept)
+      cluster.emit({ kind: 'message-ignored', member: to, from, type: message.type, why: 'disk-full' })
     return acknowledgeSnapshot(cluster, flight, kept)
   }
   withMemberServer(cluster, member, (server, host) => {

@@ -23,7 +23,7 @@ import { LANDMARKS } from '../session/commands/command.ts'
 import type { Session } from '../session/session.ts'
 import type { PlaybackSpeed } from '../../playback/playhead.ts'
 import type { AppSelection, AppState, Notice } from '../session/store/app-state.ts'
-import { PLAYBACK_STEP_UNITS } from '../../model/events/event-display.ts'
+import { hasWhyCard, PLAYBACK_STEP_UNITS } from '../../model/events/event-display.ts'
 import { findOpenedMember, viewStateFromUrlHash, parseUrlHash } from '../session/url/parse-url.ts'
 import { formatEventCaption } from '../../i18n/captions.ts'
 import { partsToPlainText } from '../../i18n/text-part.ts'
@@ -377,6 +377,8 @@ function inFlight(state: AppState, at: number): readonly FlightSnapshot[] {
 /** Returns the caption of the latest event that has one, as plain text, or an empty string. */
 function latestCaptionText({ moment, view }: AppState): string {
   for (const event of moment?.events.toReversed() ?? []) {
+    // Most ignored messages are routine.
+    if (event.kind === 'message-ignored' && !hasWhyCard(event)) continue
     const captionParts = formatEventCaption(event, view.lang)
     if (captionParts !== null) return partsToPlainText(captionParts)
   }

@@ -5,7 +5,7 @@ import { getMilestoneRow, type MilestoneName } from '../../model/activities/mile
 import { ActivityRecognizer } from '../../model/activities/recognizer.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
 
-const LEADER_CHANGES: readonly MilestoneName[] = ['won', 'stepped-down', 'quorum-lost']
+const LEADER_CHANGES: readonly MilestoneName[] = ['won', 'deposed', 'stepped-down', 'quorum-lost']
 
 export function listMilestones({ config, trace }: Simulation): readonly Milestone[] {
   return ActivityRecognizer.start(config).observe(trace.since(0)).milestones

@@ -14,6 +14,8 @@ export interface WhyCardInputs {
   readonly config: ClusterConfig
   /** All events up to and including the step of the event being explained. */
   readonly past: PastEvents
+  /** Returns the speed of a member's clock. */
+  readonly clockPercentOf: (member: string) => number
   /** Returns the log entry that a leader had appended for a client request by then, or null if none had. */
   entryOf(request: number): TermAndIndex | null
   /** Returns the eventual outcome of a client's write, however much later, or null if it has none. */
@@ -49,16 +51,4 @@ export function findLastEvent<K extends TraceEventKind>(
 ): TraceEventOf<K> | null {
   const matches = (event: TraceEvent): boolean => event.kind === kind && predicate(event as TraceEventOf<K>)
   return past.findLast(matches, from) as TraceEventOf<K> | null
-}
-
-/** Returns the other events emitted in the same simulation step as the given one. */
-export function eventsInSameStep(
-  { past }: WhyCardInputs,
-  { id, at, seq }: TraceEvent,
-): readonly TraceEvent[] {
-  const events: TraceEvent[] = []
-  const isSame = (event: TraceEvent): boolean => event.at === at && event.seq === seq
-  for (let i = id - 1; i >= past.firstRetainedId && isSame(past.at(i)); i--) events.unshift(past.at(i))
-  for (let i = id + 1; i < past.length && isSame(past.at(i)); i++) events.push(past.at(i))
-  return events
 }

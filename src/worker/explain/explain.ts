@@ -6,13 +6,7 @@ import { hasWhyCard } from '../../model/events/event-display.ts'
 import { isStorageEvent, STORAGE_TOPICS, type StorageEvent } from '../../model/events/storage-topics.ts'
 import type { TraceEvent, TraceEventOf } from '../../model/events/trace.ts'
 import { isMembershipRequest } from '../../model/input/client-request.ts'
-import {
-  createWhyCard,
-  findLastEvent,
-  eventsInSameStep,
-  type WhyCardInputs,
-  type PastEvents,
-} from './explain-context.ts'
+import { createWhyCard, findLastEvent, type WhyCardInputs, type PastEvents } from './explain-context.ts'
 import { isBlockedOnFsync } from '../../model/frames/cluster-condition.ts'
 import { explainFailedRequest, explainWriteFate } from './explain-failed-request.ts'
 import { explainRace } from './explain-race.ts'
@@ -52,7 +46,11 @@ export function explainEvent(event: TraceEvent, context: WhyCardInputs): WhyCard
     case 'quorum-lost':
       return createWhyCard(event, 'check-quorum', [uncommittedEntriesFact(event.member, context)])
     case 'role':
-      return explainStepDown(event, context)
+      return createWhyCard(event, event.why === 'quorum-lost' ? 'check-quorum' : 'later-term', [
+        uncommittedEntriesFact(event.member, context),
+      ])
+    case 'message-ignored':
+      return createWhyCard(event, event.why === 'old-term' ? 'old-term' : 'majority-wins')
     case 'crashed':
       return createWhyCard(event, 'fsync-first')
     case 'stopped':
@@ -179,14 +177,9 @@ const RULE_BY_VOTE_REJECTION = {
 
 function explainVote(event: TraceEventOf<'vote'>, context: WhyCardInputs): WhyCardData {
   if (event.reason === null) return createWhyCard(event, event.pre ? 'pre-vote' : 'one-vote')
-  const termIncreased = eventsInSameStep(context, event).some(
-    (other) => other.kind === 'term' && other.member === event.member,
-  )
   const voter = findLiveMember(event.member, context)
-  const restarted = event.reason === 'stale-log' && termIncreased && voter !== undefined
   const waits = event.reason === 'in-lease' && !event.leads && voter !== undefined && isBlockedOnFsync(voter)
   return createWhyCard(event, RULE_BY_VOTE_REJECTION[event.reason], [
-    restarted ? { kind: 'timer-restarted', member: event.member } : null,
     waits ? { kind: 'blocked-on-disk', member: event.member } : null,
   ])
 }
@@ -199,15 +192,9 @@ function staleLeaderFact(member: string, context: WhyCardInputs): ClusterStateCl
   return { kind: 'replaced', member, by: leader.name, term: leader.term }
 }
 
-function clockSpeedFact(member: string, { past }: WhyCardInputs): ClusterStateClaim | null {
-  const set = findLastEvent(
-    past,
-    'input',
-    ({ input }) => input.kind === 'clock' && input.member === member,
-  )?.input
-  return set?.kind === 'clock' && set.percent !== 100
-    ? { kind: 'clock-skew', member, percent: set.percent }
-    : null
+function clockSpeedFact(member: string, { clockPercentOf }: WhyCardInputs): ClusterStateClaim | null {
+  const percent = clockPercentOf(member)
+  return percent === 100 ? null : { kind: 'clock-skew', member, percent }
 }
 
 /**
@@ -236,16 +223,6 @@ function explainCommit(event: TraceEventOf<'committed'>, context: WhyCardInputs)
     to,
   }
   return createWhyCard(event, 'commit', [to >= event.to ? reached : null], counts)
-}
-
-/** Explains a step-down. If the leader lost its quorum in the same step, that is the reason. */
-function explainStepDown(event: TraceEventOf<'role'>, context: WhyCardInputs): WhyCardData {
-  const lost = eventsInSameStep(context, event).find(
-    (other) => other.kind === 'quorum-lost' && other.member === event.member,
-  )
-  return lost?.kind === 'quorum-lost'
-    ? createWhyCard(lost, 'check-quorum', [uncommittedEntriesFact(event.member, context)])
-    : createWhyCard(event, 'later-term', [uncommittedEntriesFact(event.member, context)])
 }
 
 /** Returns the entries that a member appended in its last term as leader and that are still uncommitted. */
@@ -304,13 +281,9 @@ const RULE_BY_CHANGE: Readonly<Record<TraceEventOf<'configured'>['change'], WhyC
 }
 
 function explainMemberChange(event: TraceEventOf<'configured'>, { world }: WhyCardInputs): WhyCardData {
-  const { running, voters } = world.cluster
-  return createWhyCard(
-    event,
-    RULE_BY_CHANGE[event.change],
-    [{ kind: 'running', running, voters }],
-    tallyRunningVoters(world),
-  )
+  // A later change may have been applied in the same step.
+  const counts = world.cluster.voters === event.voters ? tallyRunningVoters(world) : []
+  return createWhyCard(event, RULE_BY_CHANGE[event.change], [], counts)
 }
 
 function explainRejectedChange(

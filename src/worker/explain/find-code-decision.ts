@@ -3,7 +3,6 @@ import type { ClaimOfKind } from '../../model/claims/claim.ts'
 import type { SourceVariableValue, SourceLineDecision } from '../../model/claims/code-decision.ts'
 import type { Name } from '../../model/name.ts'
 import type { WhyCardInputs } from './explain-context.ts'
-import { eventsInSameStep } from './explain-context.ts'
 
 /**
  * Returns the engine source line behind a why-card, with this run's values, or null if no single line made the
@@ -26,9 +25,20 @@ export function findDecidingSourceLine(
         : { site: 'lost', values: { granted, missing, quorum }, result: 'VoteLost' }
     }
     case 'quorum-lost':
-      return { site: 'won', values: { granted: subject.active, quorum: subject.quorum }, result: false }
+      return quorumLossDecision(subject)
     case 'role':
-      return stepDownDecision(subject, context)
+      if (subject.why === 'quorum-lost') return quorumLossDecision(subject)
+      return subject.why === 'higher-term'
+        ? { site: 'later-term', values: { 'm.term': subject.term, 'r.term': subject.oldTerm }, result: true }
+        : null
+    case 'message-ignored':
+      return subject.why === 'old-term'
+        ? {
+            site: 'lower-term',
+            values: { 'm.term': subject.sentTerm, 'r.term': subject.ownTerm },
+            result: true,
+          }
+        : null
     case 'committed':
       return commitDecision(
         subject.to,
@@ -98,7 +108,7 @@ function voteDecision(
     case 'lower-term':
       return {
         site: 'lower-term',
-        values: { 'm.term': vote.term, 'r.term': voter?.term ?? 0 },
+        values: { 'm.term': vote.term, 'r.term': vote.ownTerm },
         result: true,
       }
     case 'in-lease':
@@ -116,14 +126,14 @@ function voteDecision(
   }
 }
 
-/** Returns the decision that made a leader step down on seeing a higher term. */
-function stepDownDecision(role: ClaimOfKind<'role'>, context: WhyCardInputs): SourceLineDecision | null {
-  const termChange = eventsInSameStep(context, role).find(
-    (event) => event.kind === 'term' && event.member === role.member,
-  )
-  return termChange?.kind === 'term'
-    ? { site: 'later-term', values: { 'm.term': termChange.to, 'r.term': termChange.from }, result: true }
-    : null
+function quorumLossDecision({
+  active,
+  quorum,
+}: {
+  readonly active: number
+  readonly quorum: number
+}): SourceLineDecision {
+  return { site: 'won', values: { granted: active, quorum }, result: false }
 }
 
 function commitDecision(
@@ -159,13 +169,10 @@ function transferDecision(input: ClaimOfKind<'input'>, context: WhyCardInputs): 
   const leader = context.world.members.find(({ name }) => name === context.world.cluster.leader)
   const match = leader?.progress?.find(({ peer }) => peer === to)?.match
   if (leader === undefined || match === undefined || leader.transferee !== to) return null
-  const sentTimeoutNow = eventsInSameStep(context, input).some(
-    (event) => event.kind === 'sent' && event.type === 'MsgTimeoutNow',
-  )
   return {
     site: 'handover',
     values: { 'pr.match': match, 'r.log.lastIndex()': leader.last.index },
-    result: sentTimeoutNow,
+    result: match === leader.last.index,
   }
 }
 

@@ -93,11 +93,11 @@ test.each([
 
 describe('a message card', () => {
   test.each([
-    ['put a 1', 0, 'MsgPreVoteResp', ['pre-vote-won', 'vote-late']],
+    ['put a 1', 0, 'MsgPreVoteResp', ['pre-vote-won', 'wrong-role']],
     ['put a 1', 0, 'MsgVote', ['vote-granted']],
-    ['put a 1', 0, 'MsgVoteResp', ['election-won', 'vote-late']],
+    ['put a 1', 0, 'MsgVoteResp', ['election-won', 'wrong-role']],
     ['put a 1', 1, 'MsgApp', ['appended', 'append-empty']],
-    ['put a 1', 1, 'MsgAppResp', ['ack-commits', 'ack-advances', 'ack-duplicate']],
+    ['put a 1', 1, 'MsgAppResp', ['ack-commits', 'ack-advances', 'old-ack']],
     [
       'duplicate next MsgApp from n1 to n2\nput a 1',
       1,
@@ -123,7 +123,9 @@ describe('a message card', () => {
       const fates = eventsOfKind(run.sim, 'sent')
         .filter((sent) => sent.type === type && sent.at >= from * SECOND && sent.at < (from + 0.25) * SECOND)
         .map(({ msg }) => buildMessageDetails(run, run.sim, msg)?.fate)
-      const reactions = fates.map((fate) => (fate?.kind === 'delivered' ? fate.reaction : fate?.kind))
+      const reactions = fates
+        .map((fate) => (fate?.kind === 'delivered' ? fate.reaction : fate?.kind))
+        .map((one) => (typeof one === 'object' ? one.why : one))
       expect(new Set(reactions)).toEqual(new Set(expected))
     },
   )

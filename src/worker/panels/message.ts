@@ -1,4 +1,5 @@
 import { ID_NONE, type Id64 } from '../../base/id64.ts'
+import type { CappedHeartbeat } from '../../etcd/raft/replicate.ts'
 import type { RaftStatus } from '../../etcd/raft/status.ts'
 import type { TraceEvent, TraceEventOf, TraceEventKind } from '../../model/events/trace.ts'
 import { formatRequestForDisplay } from '../../model/input/command-text.ts'
@@ -8,14 +9,13 @@ import {
   type MessageFate,
   type ReceiverState,
   type MessageReaction,
+  type MessageRefusal,
 } from '../../model/panels/message.ts'
 import type { SimFlight } from '../../sim/cluster/flight.ts'
 import type { Simulation } from '../../sim/cluster/simulation.ts'
 import { findLastEvent } from '../explain/explain-context.ts'
 import type { SeekableRun } from '../run/seekable-run.ts'
 import { maskObjectFields } from '../../model/events/abridge.ts'
-import type { Message } from '../../etcd/pb/raftpb.ts'
-import type { ClusterConfig } from '../../model/recording/config.ts'
 
 type EndEvent = TraceEventOf<'received'> | TraceEventOf<'dropped'>
 
@@ -71,17 +71,11 @@ function describeEnded(run: SeekableRun, { trace }: Simulation, end: EndEvent): 
   const was = server.node.status()
   const now = run.peek(end).member(flight.to).server?.node.status() ?? null
   const { message } = flight
-  const isSenderRemoved = message !== null && server.membership.isRemoved(message.from)
   const tally = findEvent(events, 'tally')
   return describeFlight(before, flight, {
     kind: 'delivered',
     at,
-    reaction:
-      now === null
-        ? 'fatal'
-        : isSenderRemoved
-          ? 'sender-removed'
-          : classifyReaction({ flight, before: was, after: now, events, config: server.options.config }),
+    reaction: now === null ? 'fatal' : findReaction({ flight, after: now, events }),
     before: toReceiverState(before, was, message?.from),
     after: toReceiverState(before, now ?? was, message?.from),
     firstAppended: findEvent(events, 'appended')?.first ?? 0,
@@ -108,6 +102,7 @@ function describeFlight(
           .map((entry) => maskObjectFields(sim.summarizeEntry(entry)))
       : [],
     rejectHint: message?.rejectHint ?? 0,
+    uncappedCommit: (message as Partial<CappedHeartbeat> | null)?.uncappedCommit ?? null,
     snapshot: snapshot === undefined ? null : { index: snapshot.index, term: snapshot.term },
     command: asked === null ? '' : formatRequestForDisplay(asked.what, 'full'),
     fate,
@@ -128,101 +123,64 @@ function toReceiverState(sim: Simulation, status: RaftStatus, sender: Id64 | und
   }
 }
 
-/** The step in which a member received a message: its Raft state on both sides, and the events in between. */
+/** The step in which a member received a message: its events, and its Raft state afterward. */
 interface DeliveryStep {
   readonly flight: SimFlight
-  readonly before: RaftStatus
   readonly after: RaftStatus
   readonly events: readonly TraceEvent[]
-  /** The receiver's own settings. */
-  readonly config: Pick<ClusterConfig, 'checkQuorum' | 'preVote' | 'rulesOff'>
 }
 
-/** Names the branch that the receiver took. The checks are in the order of `etcd/raft/step.ts`. */
-function classifyReaction(step: DeliveryStep): MessageReaction {
-  const { flight, before, after, events, config } = step
+/** Reads what the receiver did from the events that it reported. */
+function findReaction(step: DeliveryStep): MessageReaction | MessageRefusal {
+  const { flight, after, events } = step
   const m = flight.message
   if (m === null) return classifyClientRequest(step)
+  const has = (kind: TraceEventKind): boolean => findEvent(events, kind) !== undefined
   const vote = findEvent(events, 'vote')
   if (vote !== undefined) {
     if (vote.reason !== null) return `vote-${vote.reason}`
     return vote.pre ? 'pre-vote-granted' : vote.votedFor === null ? 'vote-granted' : 'vote-repeated'
   }
-  const isResponse = m.type.endsWith('Resp')
-  if (isResponse && !before.progress.some(({ id }) => id === m.from)) return 'sender-unknown'
-  if (m.term !== 0 && m.term < before.term) {
-    const isFromLeader = m.type === 'MsgApp' || m.type === 'MsgHeartbeat'
-    const checksQuorum = config.checkQuorum && !config.rulesOff.includes('check-quorum')
-    const hasPreVote = config.preVote && !config.rulesOff.includes('pre-vote')
-    return isFromLeader && (checksQuorum || hasPreVote) ? 'stale-leader' : 'stale-term'
-  }
-  const tally = findEvent(events, 'tally')
-  if (isResponse && tally === undefined && after.term > before.term) return 'newer-term'
-  const isLeader = after.role === 'leader'
+  if (m.type.endsWith('Resp') && findEvent(events, 'term')?.by === flight.from) return 'newer-term'
+  if (has('append-ignored')) return 'append-known'
+  const refusal = findEvent(events, 'message-ignored') ?? findEvent(events, 'snapshot-ignored')
+  if (refusal !== undefined) return refusal
   switch (m.type) {
     case 'MsgVoteResp':
     case 'MsgPreVoteResp': {
-      if (tally === undefined) return 'vote-late'
       const election = findEvent(events, 'election')
-      if (election?.result === 'lost') return 'election-lost'
-      if (election !== undefined) return election.pre ? 'pre-vote-won' : 'election-won'
-      return before.votes.some(([id]) => id === m.from) ? 'vote-duplicate' : 'vote-counted'
+      if (election === undefined) return 'vote-counted'
+      return election.result === 'lost' ? 'election-lost' : election.pre ? 'pre-vote-won' : 'election-won'
     }
-    case 'MsgApp':
-      return isLeader ? 'wrong-role' : classifyAppend(m, step)
-    case 'MsgHeartbeat':
-      return isLeader ? 'wrong-role' : 'heartbeat'
-    case 'MsgSnap': {
-      if (isLeader) return 'wrong-role'
-      if (after.committed === before.committed) return 'snapshot-ignored'
-      const isRestored = events.some(
-        (event) => event.kind === 'log-line' && event.text.includes('restored snapshot'),
-      )
-      return isRestored ? 'snapshot-installed' : 'snapshot-known'
+    case 'MsgApp': {
+      const rejection = findEvent(events, 'append-rejected')
+      if (rejection !== undefined) return rejection.ownTerm === 0 ? 'append-gap' : 'append-conflict'
+      if (has('appended')) return has('truncated') ? 'truncated' : 'appended'
+      return m.entries.length === 0 ? 'append-empty' : 'append-known'
     }
     case 'MsgAppResp':
-    case 'MsgHeartbeatResp':
-      return before.role === 'leader' ? classifyAck(m, step) : 'wrong-role'
+      return m.reject ? 'rejection-backs-up' : has('committed') ? 'ack-commits' : 'ack-advances'
+    case 'MsgHeartbeatResp': {
+      const match = after.progress.find(({ id }) => id === m.from)?.match ?? 0
+      return match < after.lastIndex ? 'heartbeat-ack-behind' : 'heartbeat-ack'
+    }
     case 'MsgProp':
-      if (isLeader) return after.lastIndex > before.lastIndex ? 'proposal-appended' : 'proposal-dropped'
+      if (after.role === 'leader') return has('appended') ? 'proposal-appended' : 'proposal-dropped'
       return after.lead === ID_NONE ? 'no-leader' : 'forwarded'
     case 'MsgReadIndex':
-      return isLeader ? 'read-requested' : after.lead === ID_NONE ? 'no-leader' : 'forwarded'
-    case 'MsgReadIndexResp':
-      return before.role === 'follower' ? 'read-index' : 'wrong-role'
-    case 'MsgTimeoutNow':
-      return findEvent(events, 'campaign') === undefined ? 'cannot-campaign' : 'campaigns'
+      return after.role === 'leader' ? 'read-requested' : 'forwarded'
     case 'MsgTransferLeader':
-      return after.leadTransferee === m.from && before.leadTransferee !== m.from
-        ? 'transfer-started'
-        : 'transfer-ignored'
+      return has('transfer') ? 'transfer-started' : 'forwarded'
+    case 'MsgSnap':
+      return 'snapshot-installed'
+    case 'MsgReadIndexResp':
+      return 'read-index'
+    case 'MsgTimeoutNow':
+      return 'campaigns'
     default:
-      return 'wrong-role'
+      // No other type crosses the network.
+      return 'heartbeat'
   }
-}
-
-function classifyAppend(m: Message, { before, events }: DeliveryStep): MessageReaction {
-  const rejection = findEvent(events, 'append-rejected')
-  if (rejection !== undefined) return rejection.ownTerm === 0 ? 'append-gap' : 'append-conflict'
-  if (findEvent(events, 'truncated') !== undefined) return 'truncated'
-  if (findEvent(events, 'appended') !== undefined) return 'appended'
-  // etcd skips such a message without looking at its entries, so those above the commit index may be missing.
-  if (m.index < before.committed && (m.entries.length === 0 || m.index + m.entries.length > before.committed))
-    return 'append-below-commit'
-  return m.entries.length === 0 ? 'append-empty' : 'append-known'
-}
-
-function classifyAck(m: Message, { before, after }: DeliveryStep): MessageReaction {
-  const [was, now] = [before, after].map(({ progress }) => progress.find(({ id }) => id === m.from))
-  if (m.type === 'MsgHeartbeatResp')
-    return (was?.match ?? 0) < before.lastIndex ? 'heartbeat-ack-behind' : 'heartbeat-ack'
-  if (m.reject) {
-    // The conditions of `Progress.maybeDecrTo`.
-    const isCurrent = was?.state === 'StateReplicate' ? m.index > was.match : m.index + 1 === was?.next
-    return isCurrent ? 'rejection-backs-up' : 'rejection-stale'
-  }
-  if (after.committed > before.committed) return 'ack-commits'
-  return now?.match === was?.match ? 'ack-duplicate' : 'ack-advances'
 }
 
 function classifyClientRequest({ flight: { request }, events }: DeliveryStep): MessageReaction {

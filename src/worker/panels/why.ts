@@ -16,6 +16,7 @@ import { abridgeEvent } from '../../model/events/abridge.ts'
 import { buildWorldFromSim } from '../frames/world.ts'
 import type { SeekableRun } from '../run/seekable-run.ts'
 import type { RunWithPosition } from '../query-handler.ts'
+import { reportCampaign } from '../explain/report-campaign.ts'
 import { forecastWriteOutcome } from '../explain/forecast-write.ts'
 
 /**
@@ -26,7 +27,7 @@ export function buildWhyCardResponse(
   { run }: RunWithPosition,
   sim: Simulation,
   query: WhyCardQuery,
-): Pick<PanelResponseOf<WhyCardQuery>, 'card' | 'code' | 'world' | 'failure'> {
+): Pick<PanelResponseOf<WhyCardQuery>, 'card' | 'code' | 'world' | 'failure' | 'campaign'> {
   const { trace } = sim
   const event = 'event' in query ? (trace.get(query.event) ?? null) : null
   const subject = event === null ? null : findEventToExplain(event, trace)
@@ -40,6 +41,7 @@ export function buildWhyCardResponse(
     code,
     world: context.world,
     failure: subject && findFailure(subject, run, sim, context.world),
+    ...(card === null && event?.kind === 'campaign' && { campaign: reportCampaign(event, trace) }),
   }
 }
 
@@ -66,6 +68,7 @@ export function buildWhyCardInputs(run: SeekableRun, sim: Simulation): WhyCardIn
     world: buildWorldFromSim(sim, run.analysisAt(pos)),
     config,
     past: trace,
+    clockPercentOf: (member) => sim.member(member).clock.percent,
     entryOf: (request) => run.history.requests.entryOf(request, trace.length),
     outcomeOf: (request) => forecastWriteOutcome(run, pos.at, request),
   }

@@ -5,6 +5,7 @@ import type { SimMicros } from '../../../src/model/position.ts'
 import type { Simulation } from '../../../src/sim/cluster/simulation.ts'
 import type { ClaimCheckers } from './check.ts'
 import { findCampaignStart, verifyFirst, verifyTimers } from './race-claims.ts'
+import { verifyIgnored, verifyOrigin, verifyRoleReason } from './reason-claims.ts'
 import { memberHasEntry, findCausingMessage, memberNameOf, raftStatusOf } from './sim-queries.ts'
 
 /** Claim checkers for campaigns, votes and leadership. */
@@ -45,6 +46,10 @@ export const electionClaimCheckers = {
       granted !== (reason === null)
     )
       return false
+    const was = seen.before(member).raft
+    const keepsTimer = seen.sim.config.paper === true && was?.role !== 'leader'
+    if ((claim.hasRestartedTimer === true) !== (raft.term !== was?.term && !keepsTimer)) return false
+    if (claim.hasRestartedTimer === true && raft.electionElapsed !== 0) return false
     const behind = isLogBehind(theirs, own)
     if (granted)
       return (
@@ -73,7 +78,10 @@ export const electionClaimCheckers = {
         return false
     }
   },
-  election: ({ member, result, pre, term, joint, grants, quorum, isFirst = false }, { sim, before }) => {
+  'message-ignored': verifyIgnored,
+  election: (claim, { sim, before }) => {
+    const { member, result, pre, term, joint, grants, quorum, isFirst = false } = claim
+    if (!verifyOrigin(claim, sim)) return false
     if (isFirst !== findCampaignStart(sim, member).isFirst) return false
     const raft = raftStatusOf(sim, member)
     const was = before(member).raft
@@ -101,7 +109,9 @@ export const electionClaimCheckers = {
       (joint || active < quorum)
     )
   },
-  role: ({ member, from, to, term }, seen) => {
+  role: (claim, seen) => {
+    const { member, from, to, term } = claim
+    if (!verifyRoleReason(claim, seen)) return false
     const raft = raftStatusOf(seen.sim, member)
     return raft?.role === to && raft.term === term && seen.before(member).raft?.role === from
   },

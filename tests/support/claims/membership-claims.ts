@@ -21,7 +21,7 @@ const STATUS_AFTER_CHANGE = {
 
 /** Claim checkers for membership changes. */
 export const membershipClaimCheckers = {
-  configured: ({ member, index, change, subject, voters, quorum, learners }, seen) => {
+  configured: ({ member, index, change, subject, voters, quorum, learners, running }, seen) => {
     const { sim } = seen
     const [value, changed] = [changeAt(seen, member, index), changeSubjectAt(seen, member, index)]
     if (changed !== '' && !changed.split(' ').some((name) => name.replace('−', '') === subject)) return false
@@ -33,6 +33,8 @@ export const membershipClaimCheckers = {
     return (
       quorum === configuredQuorum(sim.config, voters) &&
       (raft === null || (raft.voters.length === voters && raft.learners.length === learners)) &&
+      (raft === null ||
+        raft.voters.filter((id) => sim.memberById(id)?.status === 'running').length === running) &&
       (standing === null || sim.member(subject).membershipStatus === standing)
     )
   },

@@ -5,6 +5,7 @@ import { WalRecordIndex } from '../../../src/etcd/wal/record-index.ts'
 import { hasWal, readPersistedRaftState } from '../../../src/etcd/server/start/recover.ts'
 import { lastStoredIndex } from '../../../src/sim/cluster/checkers/checker.ts'
 import { memberHasEntry, eventsOfStep } from './sim-queries.ts'
+import { verifyForcedStart } from './reason-claims.ts'
 import { fileSizes } from './run-observer.ts'
 
 /** Claim checkers for process starts and exits, and for the network. */
@@ -17,6 +18,7 @@ export const processClaimCheckers = {
     const now = server?.node.currentTerm ?? diskState?.hardState.term
     return (
       now === term &&
+      verifyForcedStart(claim, seen) &&
       memberHasEntry(sim, member, last) &&
       lastStoredIndex(sim.member(member)) === last.index &&
       (claim.resurrected ?? 0) === countResurrected(seen.before(member).disk) &&

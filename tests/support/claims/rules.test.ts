@@ -72,6 +72,7 @@ const rejection = {
 } as const
 const configured = {
   kind: 'configured',
+  running: 3,
   member: 'n1',
   index: 1,
   change: 'added',
@@ -101,6 +102,7 @@ const sent = {
 } as const
 const campaign = {
   kind: 'campaign',
+  trigger: 'timeout',
   member: 'n3',
   type: 'election',
   term: 2,
@@ -145,6 +147,7 @@ const COUNTEREXAMPLES: Readonly<Record<Exclude<WhyCardRuleId, CheckedByInvariant
   'leaders-lease': { ...vote, granted: false, reason: 'in-lease' },
   'cannot-win': {
     kind: 'election',
+    origin: { why: 'told' },
     member: 'n1',
     result: 'lost',
     pre: false,

@@ -54,10 +54,6 @@ export const stateClaimCheckers: StateCheckers = {
     return known.join() === logs.join() && known[position - 1] === to && position === raft.quorum
   },
   race: verifyRace,
-  'timer-restarted': ({ member }, { sim, before }) => {
-    const [was, is] = [before(member).raft, raftStatusOf(sim, member)]
-    return is?.electionElapsed === 0 && was !== null && was.term < is.term
-  },
   'uncommitted-entries': ({ member, from, to, term }, { sim, committed }) =>
     // The range must cover exactly the uncommitted entries of the member's last term as leader.
     from > Math.max(committed.lastIndex, raftStatusOf(sim, member)?.committed ?? 0) &&
@@ -69,10 +65,6 @@ export const stateClaimCheckers: StateCheckers = {
     const sent = seen.requestSent(request)
     return sent?.client === client && sent.to === to && seen.sim.pos.at - sent.at === micros
   },
-  running: ({ running, voters }, { sim }) =>
-    voterSetsOf(sim).some(
-      (names) => names.length === voters && names.filter((name) => isRunning(sim, name)).length === running,
-    ),
   handover: ({ to, match, last }, { sim }) => {
     const raft = raftStatusOf(sim, sim.leader()?.name ?? '')
     return (

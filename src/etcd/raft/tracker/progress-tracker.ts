@@ -96,9 +96,11 @@ export class ProgressTracker {
     this.votes = new Map()
   }
 
-  /** Records a vote. Only a voter's first response counts. */
-  recordVote(id: Id64, granted: boolean): void {
-    if (!this.votes.has(id)) this.votes.set(id, granted)
+  /** Records a vote, and returns whether it counts: only a voter's first response does. */
+  recordVote(id: Id64, granted: boolean): boolean {
+    const isNew = !this.votes.has(id)
+    if (isNew) this.votes.set(id, granted)
+    return isNew
   }
 
   tallyVotes(): VoteTally {

@@ -27,10 +27,13 @@ export function restartAsStandalone(
   const hardState = { ...recovered.hardState, commit: Math.max(recovered.hardState.commit, known) }
   const kept = recovered.entries.filter(({ index }) => index <= hardState.commit)
   const dropped = recovered.entries.length - kept.length
-  const added = buildRemovalChanges(
-    collectMemberIds(snapshot, kept, etcd.has('force-new-cluster-keeps-learners')),
-    id,
-  ).map((change, position): Entry => {
+  const ids = collectMemberIds(snapshot, kept, etcd.has('force-new-cluster-keeps-learners'))
+  const others = collectMemberIds(snapshot, kept, false).filter((one) => one !== id)
+  const forced = {
+    removed: others.filter((one) => ids.includes(one)),
+    keptLearners: others.filter((one) => !ids.includes(one)),
+  }
+  const added = buildRemovalChanges(ids, id).map((change, position): Entry => {
     const index = hardState.commit + 1 + position
     return { type: 'EntryConfChange', term: hardState.term, index, data: encodeConfChange(change) }
   })
@@ -52,7 +55,7 @@ export function restartAsStandalone(
       ['commit-index', commit],
     ]),
   )
-  return ok({ ...recovered, entries, hardState: { ...hardState, commit }, lines })
+  return ok({ ...recovered, entries, hardState: { ...hardState, commit }, lines, forced })
 }
 
 /**

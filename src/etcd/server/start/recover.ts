@@ -1,7 +1,8 @@
+import type { Id64 } from '../../../base/id64.ts'
 import { ok, err, type Result } from '../../../base/result.ts'
 import { EMPTY_HARD_STATE, type Entry, type HardState, type Snapshot } from '../../pb/raftpb.ts'
 import type { ReleaseBehavior } from '../../../model/releases/releases.ts'
-import type { StartupRepair } from '../../../model/events/processes.ts'
+import type { ForcedStart, StartupRepair } from '../../../model/events/processes.ts'
 import type { Disk } from '../../disk/disk.ts'
 import { KvStore } from '../../mvcc/kv-store.ts'
 import {
@@ -39,6 +40,7 @@ export interface RecoveredState {
   /** The log lines produced during recovery. */
   readonly lines: readonly ServerLogLine[]
   readonly repairs: readonly StartupRepair[]
+  readonly forced?: ForcedStart<Id64>
 }
 
 export function hasWal(disk: Disk): boolean {

@@ -35,6 +35,7 @@ const wins = (member: string, term: number): TraceEventData => ({
   to: 'leader',
   term,
   lead: member,
+  why: 'election-won',
 })
 
 function clusterWithLeader(members = 3): Simulation {

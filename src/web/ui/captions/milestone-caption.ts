@@ -44,11 +44,11 @@ export function outlineMilestone(
   view: CaptionView,
   lang: Lang,
 ): { readonly title: readonly RichTextPart[]; readonly line: readonly RichTextPart[] } | null {
-  const { event, summary, hasTimedOut = false } = milestone
+  const { event, summary } = milestone
   const { stages } = getLanguagePack(lang)
   if (summary !== undefined) return null
   if (event.kind === 'campaign') {
-    const line = stages.campaign(asCaptionData({ ...event, hasTimedOut }))
+    const line = stages.campaign(asCaptionData(event))
     return { title: b`${stages.election(asCaptionData(event))}`, line }
   }
   if (event.kind !== 'appended' && event.kind !== 'committed') return null

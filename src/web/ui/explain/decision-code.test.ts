@@ -57,6 +57,7 @@ function forEachDecision(
       world: buildWorldFromSim(sim, known),
       config: sim.config,
       past: sim.trace,
+      clockPercentOf: () => 100,
       entryOf: () => null,
       outcomeOf: () => null,
     }

@@ -5,13 +5,15 @@ import { formatRequestFailure, formatWhyCard } from '../../../i18n/format-why-ca
 import { plainTextParts, type RichTextPart } from '../../../i18n/text-part.ts'
 import { createCatalogTranslator, getLanguagePack } from '../../../i18n/translator.ts'
 import type { WhyCardData, WhyCardQuery } from '../../../model/claims/why-card.ts'
-import type { TraceEventOf } from '../../../model/events/trace.ts'
+import { hasWhyCard } from '../../../model/events/event-display.ts'
+import type { TraceEvent, TraceEventKind, TraceEventOf } from '../../../model/events/trace.ts'
 import { findClusterCondition } from '../../../model/frames/cluster-condition.ts'
-import { reachableVoters } from '../../../model/frames/reachability.ts'
 import type { RequestFailure } from '../../../model/frames/request-cause.ts'
-import { memberVoterSets } from '../../../model/frames/voter-sets.ts'
 import type { World } from '../../../model/frames/world.ts'
+import { isStreamingRequest } from '../../../model/input/client-request.ts'
+import type { Input } from '../../../model/input/input.ts'
 import type { Name } from '../../../model/name.ts'
+import type { Ballot, CampaignReport } from '../../../model/panels/campaign.ts'
 import { type Pos, posAtEndOfInstant, type SimMicros } from '../../../model/position.ts'
 import { createView } from '../../../model/view.ts'
 import { type Captioned, explainMilestone } from '../captions/milestone-caption.ts'
@@ -31,11 +33,42 @@ export interface WhyAnswer {
   readonly card: WhyCardData | null
   readonly world: World | null
   readonly failure?: RequestFailure | null
+  readonly campaign?: CampaignReport
 }
+
+/** The simulated time for which a campaign is followed. */
+const CAMPAIGN_MICROS: SimMicros = 2_000_000
+
+/** The general answer for each event or input whose caption may be only a headline. */
+const EFFECTS = {
+  dropped: 'drop',
+  'drop-next': 'drop',
+  loss: 'drop',
+  delay: 'delay',
+  'delay-next': 'delay',
+  jitter: 'delay',
+  latency: 'delay',
+  'duplicate-next': 'duplicate',
+  'link-restored': 'link',
+  healed: 'link',
+  clock: 'clock',
+  'disk-full': 'space',
+  'copy-dir': 'files',
+  'restore-files': 'files',
+  'write-db': 'files',
+  reconfigure: 'change',
+  'leave-joint': 'change',
+  traffic: 'client',
+  stall: 'client',
+  interrupt: 'client',
+  'client-sent': 'request',
+  'client-done': 'client',
+  stop: 'stop',
+} as const satisfies Partial<Record<TraceEventKind | Input['kind'], string>>
 
 /**
  * Builds the worker query for a why-card. An event is explained at its own position, a request that has only been sent
- * at `seenTo`, the end of what has been played, and anything else at the playhead.
+ * or an undecided campaign at `seenTo`, the end of what has been played, and anything else at the playhead.
  */
 export function buildWhyQuery(
   subject: WhyCardSubject,
@@ -44,7 +77,10 @@ export function buildWhyQuery(
   switch (subject.kind) {
     case 'event': {
       const { id, at, seq, kind } = subject.event
-      const pos = kind === 'client-sent' && seenTo > at ? posAtEndOfInstant(seenTo) : { at, seq }
+      const isUndecided = kind === 'campaign' && !hasWhyCard(subject.event)
+      const until =
+        kind === 'client-sent' ? seenTo : isUndecided ? Math.min(seenTo, at + CAMPAIGN_MICROS) : at
+      const pos = until > at ? posAtEndOfInstant(until) : { at, seq }
       return { question: { about: 'why', event: id }, pos }
     }
     case 'entry':
@@ -57,7 +93,7 @@ export function buildWhyQuery(
 /** Returns a card's title and text. Null only for an entry or a follower's progress that no longer exists. */
 export function describeWhy(
   subject: WhyCardSubject,
-  { card, world, failure }: WhyAnswer,
+  { card, world, failure, campaign }: WhyAnswer,
   hidesHints: boolean,
   lang: Lang,
 ): WhyText | null {
@@ -67,6 +103,8 @@ export function describeWhy(
   if (event.kind === 'sent') return describeCatchUp(event.from, event.to, [], lang)
   if (event.kind === 'progress' && name === 'caught-up')
     return describeCatchUp(event.member, event.peer, own?.text ?? [], lang)
+  if (event.kind === 'campaign' && own === null)
+    return describeCampaign(event, hidesHints ? undefined : campaign, lang)
   const why = own ?? describeMilestone(subject, world, { stage: createView('cluster'), hidesHints }, lang)
   // Why a request has failed may be the answer to an exercise.
   if (failure == null || hidesHints) return why
@@ -93,7 +131,6 @@ function describeMilestone(
   lang: Lang,
 ): WhyText {
   const { event, summary } = milestone
-  if (event.kind === 'campaign') return describeCampaign(event, world, view, lang)
   const parts =
     explainMilestone(milestone, view, lang) ??
     (event.kind === 'input' ? formatCompletedUserAction(event.input, lang) : [])
@@ -107,33 +144,56 @@ function describeMilestone(
   // The cluster's condition says more about a lost quorum.
   const detail = lacksQuorum && world !== null && summary.cause !== 'return' ? [] : splitCaption(parts).detail
   const text = joinSentences([mechanism, detail], lang)
-  if (world === null || (text.length > 0 && !lacksQuorum)) return { title, text }
-  return { title, text: joinSentences([text, describeCluster(world, view, lang)], lang) }
+  const condition = lacksQuorum && world !== null ? findClusterCondition(world) : null
+  if (condition !== null && condition.severity !== 'none')
+    return {
+      title,
+      text: joinSentences([text, formatState({ kind: 'condition', condition }, view, lang)], lang),
+    }
+  const { kind } = event.kind === 'input' ? event.input : event
+  // The second line of these only completes the first.
+  const isBare = text.length === 0 || (summary === undefined && ['healed', 'latency', 'clock'].includes(kind))
+  if (!isBare) return { title, text }
+  return { title: kind === 'healed' ? title : parts, text: describeEffect(event, lang) }
 }
 
-/** Describes a campaign that has no result. */
+function describeEffect(event: TraceEvent, lang: Lang): Parts {
+  const { kind } = event.kind === 'input' ? event.input : event
+  const t = createCatalogTranslator('why', lang)
+  if (event.kind === 'client-sent' && isStreamingRequest(event.what))
+    return plainTextParts(t('effect.stream'))
+  if (!Object.hasOwn(EFFECTS, kind)) return []
+  return plainTextParts(t(`effect.${EFFECTS[kind as keyof typeof EFFECTS]}`))
+}
+
+/** Describes a campaign that has no result. Voters with the same fate share a sentence. */
 function describeCampaign(
-  { member: name, quorum }: TraceEventOf<'campaign'>,
-  world: World | null,
-  { hidesHints }: CaptionView,
+  { member: name, quorum, joint }: TraceEventOf<'campaign'>,
+  report: CampaignReport | undefined,
   lang: Lang,
 ): WhyText {
   const t = createCatalogTranslator('why', lang)
-  const member = world?.members.find((one) => one.name === name)
-  const reached =
-    world && member ? reachableVoters(name, world, memberVoterSets(member, world)).length : quorum
-  const reason = reached < quorum && hidesHints !== true ? t('reachesTooFew', { reached, quorum }) : ''
+  const { ballots = [], events = [] } = report ?? {}
+  const count =
+    report === undefined || joint ? t('noMajority') : t('grants', { grants: report.grants, quorum })
+  const fates = ballots.map((ballot) => {
+    const isAlike = (other: Ballot): boolean => other.fate === ballot.fate && other.why === ballot.why
+    const names = ballots
+      .filter(isAlike)
+      .map(({ voter }) => voter)
+      .sort()
+    return ballot.why === undefined
+      ? t(`ballot.${ballot.fate}`, { names })
+      : t(`ballot.${ballot.fate}`, { names, why: ballot.why })
+  })
+  const sentences = [count, ...new Set(fates)].map(plainTextParts)
   return {
     title: plainTextParts(t('notElected', { name })),
-    text: joinSentences([t('noMajority'), reason].map(plainTextParts), lang),
+    text: joinSentences(
+      [...sentences, ...events.map((event) => formatEventCaption(event, lang) ?? [])],
+      lang,
+    ),
   }
-}
-
-function describeCluster(world: World, view: CaptionView, lang: Lang): Parts {
-  const condition = findClusterCondition(world)
-  if (condition.severity !== 'none') return formatState({ kind: 'condition', condition }, view, lang)
-  const facts = { ...condition, kind: 'hint', view: 'cluster', member: condition.leader } as const
-  return toHeadline(formatState(facts, view, lang))
 }
 
 /** Joins sentences into one paragraph without bold text, and skips the empty ones. */

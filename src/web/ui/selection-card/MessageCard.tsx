@@ -46,7 +46,7 @@ function LoadedCard({ details }: { readonly details: MessageDetails }) {
     return entry.index === 0 ? label : `${texts.entry(entry)} ${label}`
   }
   const { name, note, fields } = describeMessage(details, texts, formatEntry)
-  const outcome = describeFate({ ...details, sent: { ...sent, from, to } }, texts)
+  const outcome = describeFate({ ...details, sent: { ...sent, from, to } }, texts, t.lang)
   return (
     <Card
       label={texts.messageCard({ name, from, to })}

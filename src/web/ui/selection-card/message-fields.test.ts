@@ -52,7 +52,19 @@ test.each([
   [{ kind: 'in-flight', arrivesAt: 1_015_000, isDoomed: true }, 'it will not reach n1.'],
   [{ kind: 'dropped', why: 'cut' }, 'from n2 to n1 was cut.'],
   [{ kind: 'reached-client', completesRequest: true }, 'It completes n1’s request.'],
-  [{ kind: 'delivered', reaction: 'sender-unknown' }, 'n1 ignores it: n2 is not in its configuration.'],
+  [
+    {
+      kind: 'delivered',
+      reaction: {
+        kind: 'message-ignored',
+        member: 'n1',
+        from: 'n2',
+        type: 'MsgAppResp',
+        why: 'unknown-sender',
+      },
+    },
+    'n1 ignores n2’s reply. n2 is not in its configuration.',
+  ],
 ])('the fate %j reads "%s"', (fate, text) => {
-  expect(describeFate(message({}, fate), texts)).toContain(text)
+  expect(describeFate(message({}, fate), texts, 'en')).toContain(text)
 })

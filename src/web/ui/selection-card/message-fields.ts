@@ -1,6 +1,9 @@
+import type { Lang } from '../../../base/lang.ts'
 import { formatSeconds } from '../../../base/text.ts'
 import type { EntrySummary } from '../../../model/events/entry-summary.ts'
 import type { MessageDetails } from '../../../model/panels/message.ts'
+import { formatEventCaption } from '../../../i18n/captions.ts'
+import { partsToPlainText } from '../../../i18n/text-part.ts'
 import type { Catalog } from '../../../i18n/catalog.ts'
 
 /** A row of a card. `paper` is the name in Figure 2 or 13 of the Raft paper. Either name is null if only the other has the field. */
@@ -9,14 +12,14 @@ export type Field = readonly [paper: string | null, etcd: string | null, value: 
 export interface MessageDescription {
   /** The paper's name for the message, if it has one. */
   readonly name: string
-  /** Says how the paper differs, or is null if it has this message. */
+  /** Says how the paper differs or why a field has its value, if there is anything to say. */
   readonly note: string | null
   readonly fields: readonly Field[]
 }
 
 /** Names a message and its fields as the Raft paper does, next to the names in etcd's `raftpb.Message`. */
 export function describeMessage(
-  { sent: m, entries, rejectHint, snapshot, command }: MessageDetails,
+  { sent: m, entries, rejectHint, uncappedCommit, snapshot, command }: MessageDetails,
   t: Catalog<'selectionCard'>,
   formatEntry: (entry: EntrySummary) => string,
 ): MessageDescription {
@@ -67,8 +70,13 @@ export function describeMessage(
         term,
         ['voteGranted', '!Reject', !m.reject],
       )
-    case 'MsgHeartbeat':
-      return { name: t.heartbeat, note: t.heartbeatNote, fields: [term, leaderId, leaderCommit] }
+    case 'MsgHeartbeat': {
+      const note =
+        uncappedCommit === null
+          ? t.heartbeatNote
+          : t.cappedCommit({ to: m.to, commit: m.commit, own: uncappedCommit })
+      return { name: t.heartbeat, note, fields: [term, leaderId, leaderCommit] }
+    }
     case 'MsgHeartbeatResp':
       return { name: t.reply({ name: t.heartbeat }), note: t.heartbeatNote, fields: [term] }
     case 'MsgSnap':
@@ -95,7 +103,11 @@ export function describeMessage(
 }
 
 /** Returns the sentence that says what has become of a message. */
-export function describeFate({ sent: m, fate }: MessageDetails, t: Catalog<'selectionCard'>): string {
+export function describeFate(
+  { sent: m, fate }: MessageDetails,
+  t: Catalog<'selectionCard'>,
+  lang: Lang,
+): string {
   const { from, to } = m
   switch (fate.kind) {
     case 'not-sent':
@@ -109,7 +121,9 @@ export function describeFate({ sent: m, fate }: MessageDetails, t: Catalog<'sele
     case 'reached-client':
       return fate.completesRequest ? t.completes({ to }) : t.completesNothing({ to })
     case 'delivered':
-      return t.reactions[fate.reaction]({ ...fate, m, from, to })
+      return typeof fate.reaction === 'string'
+        ? t.reactions[fate.reaction]({ ...fate, m, from, to })
+        : partsToPlainText(formatEventCaption(fate.reaction, lang) ?? [])
   }
 }
 
