@@ -28,8 +28,8 @@ test('Why? explains a lost write by its rule, and a campaign by its missing majo
   expect(await askWhy(page, /^put/)).toHaveTextContent(
     /^Why is put .* lost\?.*was not committed.*the leader’s wins/,
   )
-  expect(await askWhy(page, /^n1 /)).toHaveTextContent(
-    /^Why is n1 not elected\?.*It needs 3 votes, and has \d\. Its request did not reach n2, n4 and n5: the link was cut\./,
+  expect(await askWhy(page, /^n[13], n[13] run for leader/)).toHaveTextContent(
+    /^Why is n[13] not elected\?.*It needs 3 votes, and has \d\. Its request did not reach n2, n4 and n5: the link was cut\./,
   )
 })
 
