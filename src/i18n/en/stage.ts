@@ -299,6 +299,8 @@ export const why = {
   'effect.request':
     'A member responds to a write once a majority has stored it, and to a linearizable read once a majority has confirmed the leader.',
   'effect.stream': 'This request opens a stream, which stays open until its client ends it.',
+  'effect.finding':
+    'The request did not fail. This is what its member found at the moment when it served it.',
   'effect.stop': 'It finishes its work first, so it loses nothing.',
   code: 'The code that decided',
   codeGives: 'With this run’s values, the highlighted line evaluates to',

@@ -291,7 +291,6 @@ export const processCaptions = {
   resumed: (e) => p`${b`${memberTextPart(e.member)} 恢复运行。`}它开始处理排队的消息。`,
 } satisfies EventCaptionTable
 
-
 /** Describes a restart that has brought back `count` truncated entries. */
 export function describeResurrection(
   member: BrandedCaptionData<string>,

@@ -268,6 +268,7 @@ export const why: Catalog<'why'> = {
   'effect.client': '这只改变客户端的行为。领导者已经追加的条目仍然可能提交。',
   'effect.request': '写入要等过半成员存好，线性一致读要等过半成员确认领导者，才有回复。',
   'effect.stream': '这个请求打开一个流，客户端不结束，它就一直开着。',
+  'effect.finding': '请求没有失败。这是成员处理它的那一刻看到的情况。',
   'effect.stop': '它会先做完手头的事，所以不丢数据。',
 }
 

@@ -150,6 +150,12 @@ function describeMilestone(
       title,
       text: joinSentences([text, formatState({ kind: 'condition', condition }, view, lang)], lang),
     }
+  if (
+    event.kind === 'client-done' &&
+    event.finding !== undefined &&
+    event.finding.kind !== 'condition-failed'
+  )
+    return { title: parts, text: plainTextParts(createCatalogTranslator('why', lang)('effect.finding')) }
   const { kind } = event.kind === 'input' ? event.input : event
   // The second line of these only completes the first.
   const isBare = text.length === 0 || (summary === undefined && ['healed', 'latency', 'clock'].includes(kind))
