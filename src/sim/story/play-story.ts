@@ -394,12 +394,8 @@ function verifyCommands(runs: readonly PlaythroughResult[]): void {
   const [mistake] = runs.flatMap((run) => run.mistake ?? []).toSorted((a, b) => a.line - b.line)
   const run = runs.find((one) => one.mistake === mistake)
   if (mistake === undefined || run === undefined) return
-  const error = new StoryError(mistake.line, mistake.text)
-  error.failedAt = {
-    recording: run.recording,
-    pos: run.lines.find(({ line }) => line === mistake.line)?.to ?? run.ends,
-  }
-  throw error
+  const pos = run.lines.find(({ line }) => line === mistake.line)?.to ?? run.ends
+  throw new StoryError(mistake.line, mistake.text, { recording: run.recording, pos })
 }
 
 /**

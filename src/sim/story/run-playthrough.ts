@@ -183,15 +183,12 @@ class PlaythroughPlayer {
     const mistake = this.findMistake(end)
     if (outline.isScript && mistake !== null) this.warnings.push(mistake)
     const findings = { mistake: outline.isScript ? null : mistake, warnings: this.warnings }
-    const { lines, captions, begun } = this
+    const { recording, lines, captions, runner, begun } = this
     if (this.startRevision !== null)
       reserveRevisions(captions, this.startRevision + 1, this.now.moment.leader?.revision ?? 0)
     director?.direct(captions, this.now)
-    return { recording: this.readRecording(), lines, captions, begun, ends: this.sim.pos, ...findings }
-  }
-
-  private readRecording(): Recording {
-    return this.replay === null ? { ...this.recording, inputs: this.runner.inputs } : this.recording
+    const inputs = this.replay === null ? runner.inputs : recording.inputs
+    return { recording: { ...recording, inputs }, lines, captions, begun, ends: this.sim.pos, ...findings }
   }
 
   /** Whether the commands end before the last caption, as at the end of `run`. */
@@ -491,10 +488,9 @@ class PlaythroughPlayer {
     } catch (error) {
       if (error instanceof WorkBudgetExceededError) throw new StoryError(line, error.message)
       if (!(error instanceof StoryError)) throw error
-      const cause = this.findMistake(this.sim.pos)
-      const blamed = cause === null ? error : new StoryError(cause.line, cause.text)
-      blamed.failedAt = { recording: this.readRecording(), pos: this.sim.pos }
-      throw blamed
+      const cause = this.findMistake(this.sim.pos) ?? error.info
+      const recording = { ...this.recording, inputs: this.replay?.recording.inputs ?? this.runner.inputs }
+      throw new StoryError(cause.line, cause.text, { recording, pos: this.sim.pos })
     }
   }
 }

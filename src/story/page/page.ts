@@ -116,11 +116,12 @@ export class StoryError extends Error {
   readonly line: number
 
   /** The state of the run in which the line has failed, if it had begun. */
-  failedAt?: FailedRun
+  readonly failedAt: FailedRun | undefined
 
-  constructor(line: number, text: string) {
+  constructor(line: number, text: string, failedAt?: FailedRun) {
     super(text)
     this.line = line
+    this.failedAt = failedAt
   }
 
   get info(): StoryErrorInfo {
