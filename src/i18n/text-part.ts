@@ -13,6 +13,7 @@ import type { ClusterCondition } from '../model/frames/cluster-condition.ts'
 import type { RequestObstacle } from '../model/frames/request-cause.ts'
 import type { ReadVerdict } from '../model/frames/world.ts'
 import type { Consequence } from '../model/frames/consequence.ts'
+import type { Damage, DamageFacts } from '../model/invariants.ts'
 import type { StepCaptionFacts } from '../model/steps/captions.ts'
 import type { ViewName } from '../model/view.ts'
 
@@ -263,6 +264,16 @@ export interface StateTexts {
       StateClaimTemplate<{ readonly leader: Name; readonly term: number; readonly member: Name }>
     >
   >
+}
+
+/** The text of each kind of damage: a bold headline with the checker's values. Only an error message follows it. */
+export type DamageTexts = { readonly [K in keyof DamageFacts]: StateClaimTemplate<DamageFacts[K]> }
+
+export function formatDamage(
+  texts: DamageTexts,
+  damage: BrandedCaptionData<Damage>,
+): readonly RichTextPart[] {
+  return (texts[damage.kind] as (facts: typeof damage) => readonly RichTextPart[])(damage)
 }
 
 /** The title of an election, and the second lines under an activity's title. Each must be readable within its cue. */

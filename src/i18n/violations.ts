@@ -1,9 +1,5 @@
 /** Every text of a violation names the damage first. The invariant follows as a demand, which cannot be read as a fact. */
-import type { Damage, DamageFacts, InvariantName } from '../model/invariants.ts'
-import type { BrandedCaptionData, RichTextPart, StateClaimTemplate } from './text-part.ts'
-
-/** Each is a bold headline with the checker's values. Only an error message follows it. */
-export type DamageTexts = { readonly [K in keyof DamageFacts]: StateClaimTemplate<DamageFacts[K]> }
+import type { InvariantName } from '../model/invariants.ts'
 
 export interface InvariantText {
   readonly name: string
@@ -14,10 +10,3 @@ export interface InvariantText {
 }
 
 export type InvariantTexts = Readonly<Record<InvariantName, InvariantText>>
-
-export function formatDamage(
-  texts: DamageTexts,
-  damage: BrandedCaptionData<Damage>,
-): readonly RichTextPart[] {
-  return (texts[damage.kind] as (facts: typeof damage) => readonly RichTextPart[])(damage)
-}

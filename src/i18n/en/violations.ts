@@ -6,14 +6,16 @@ import {
   b,
   type BrandedCaptionData,
   codeTextPart,
+  type DamageTexts,
   entryTextPart as entry,
+  formatDamage,
   type EventCaptionTemplate,
   memberTextPart as name,
   p,
   partsToPlainText,
   type RichTextPart,
 } from '../text-part.ts'
-import { type DamageTexts, formatDamage, type InvariantTexts } from '../violations.ts'
+import type { InvariantTexts } from '../violations.ts'
 import { clientPart, formatList, formatLocalizedDuration, pluralize, termPart } from './phrases.ts'
 import { rules } from './shell.ts'
 

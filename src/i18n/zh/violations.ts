@@ -4,13 +4,15 @@ import {
   b,
   type BrandedCaptionData,
   codeTextPart,
+  type DamageTexts,
   entryTextPart as entry,
+  formatDamage,
   type EventCaptionTemplate,
   memberTextPart as name,
   p,
   type RichTextPart,
 } from '../text-part.ts'
-import { type DamageTexts, formatDamage, type InvariantTexts } from '../violations.ts'
+import type { InvariantTexts } from '../violations.ts'
 import { clientPart, formatLocalizedDuration, quote, termPart } from './phrases.ts'
 import { rules } from './shell.ts'
 
