@@ -135,3 +135,13 @@ test('only a campaign that a timer has started has timed out', () => {
   expect(timeouts([0, { kind: 'campaign', member: 'n1' }])).toEqual([false])
   expect(timeouts([0, crash('n3')])).toContain(true)
 })
+
+test('a campaign keeps its rejections if a heartbeat ends it before they happen', () => {
+  const inputs: Timed[] = [[10, { kind: 'campaign', member: 'n1' }]]
+  const first = trace(inputs, 1).find(
+    (event) =>
+      event.at > START && (event.kind === 'vote' || (event.kind === 'role' && event.to === 'follower')),
+  )
+  expect(first).toMatchObject({ kind: 'role', why: 'leader-found' })
+  expect(describe(inputs, 1)).toEqual([`election done: pre-vote${' vote-rejected'.repeat(4)}`])
+})
