@@ -525,7 +525,7 @@ describe('a callout', () => {
       ownTerm: 3,
       hint: { index: 18, term: 3 },
     })
-    expect(calloutOf(refused)?.text).toMatch(/entry, 19\? n2 n1 Term 4 ≠ 3 No: ask for earlier entries$/)
+    expect(calloutOf(refused)?.text).toMatch(/entry, 19\? n2 n1 Term 4 ≠ 3 No: the leader must back up$/)
     const truncated = happened({
       kind: 'truncated',
       member: 'n1',

@@ -113,6 +113,7 @@ describe('the list says why', () => {
         5,
       )
       const row = rows.findLast(({ title }) => title === 'n1 runs for leader')
+      expect(row?.result).toBe('ignored: the others have a leader')
       expect(row?.answer).toMatch(/So it ignores the request/)
     },
   )

@@ -202,7 +202,7 @@ export const picture = {
   hasPrevious: (p: { leader: string; index: number }) =>
     `Do I have ${p.leader}’s previous entry, ${p.index}?`,
   myLogEndsAt: 'My last index',
-  askForEarlier: 'No: ask for earlier entries',
+  askForEarlier: 'No: the leader must back up',
   hasNeeded: (p: { name: string; index: number }) => `Do I still have entry ${p.index} for ${p.name}?`,
   myLogStartsAt: 'My log starts at',
   sendSnapshot: 'No: send a snapshot instead',

@@ -182,7 +182,7 @@ export const picture: Catalog<'picture'> = {
   requestIgnored: '否：忽略请求',
   hasPrevious: (p) => `我有 ${p.leader} 的前一个条目 ${p.index} 吗？`,
   myLogEndsAt: '我的最后索引',
-  askForEarlier: '否：请求更早的条目',
+  askForEarlier: '否：领导者要回退',
   hasNeeded: (p) => `${p.name} 需要条目 ${p.index}，我还有吗？`,
   myLogStartsAt: '我的日志起点',
   sendSnapshot: '否：改发快照',

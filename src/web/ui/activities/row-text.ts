@@ -116,6 +116,11 @@ function describeCampaigns({ milestones }: ActivityRow, { lang, hidesHints }: Ro
   const title = plainTextParts(t('campaign', { names }))
   if (milestones.at(-1)?.name === 'defeated' && names.length === 1)
     return { title, result: t('rejected'), isAlert: true }
+  const last = milestones.findLast(({ event }) => event.kind !== 'written')?.event
+  if (last?.kind === 'vote' && last.reason === 'in-lease')
+    return { title, result: t(hidesHints === true ? 'rejected' : 'ignored'), isAlert: true }
+  if (last?.kind === 'message-ignored')
+    return { title, result: t(last.why === 'old-term' ? 'oldVote' : 'duplicateVote') }
   const tries = milestones.filter(
     ({ event, name }) => event.kind === 'campaign' && name !== 'votes-requested',
   )
