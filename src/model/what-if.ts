@@ -6,6 +6,7 @@ import type { Name } from './name.ts'
 import type { SimMicros } from './position.ts'
 import type { ClusterConfig, SafetyRule } from './recording/config.ts'
 import type { RecordedInput, Recording } from './recording/recording.ts'
+import type { InvariantName } from './invariants.ts'
 
 export type WhatIfChange =
   | { readonly kind: 'setup'; readonly seed: number; readonly config: ClusterConfig }
@@ -34,6 +35,8 @@ export interface WhatIfReport {
   readonly differences: readonly RunDifference[]
   /** The worst thing that the change causes, or null. */
   readonly harm: 'violation' | 'no-quorum' | 'failed-requests' | null
+  /** If that is a violation, its invariant. */
+  readonly violated?: InvariantName
   /** Set instead of `harm` if the differences may have another cause than the change. */
   readonly mismatch: Mismatch | null
 }

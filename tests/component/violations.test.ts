@@ -5,7 +5,15 @@ import { expect, test } from 'vitest'
 import { encodeRecording } from '../../src/model/recording/recording-link.ts'
 import type { Recording } from '../../src/model/recording/recording.ts'
 import { openPage } from '../support/page/open-page.ts'
-import { clickButton, getNarration, openPanel, pressOn, readStatuses } from '../support/page/user-actions.ts'
+import {
+  advanceTime,
+  clickButton,
+  getNarration,
+  openPanel,
+  pressOn,
+  readStatuses,
+  runLine,
+} from '../support/page/user-actions.ts'
 import { playStoryOrThrow } from '../support/play-story.ts'
 
 test('Figure 8 with its safety rule off: the invariant violation is shown, explained and rewound to its cause', async () => {
@@ -86,6 +94,19 @@ test('side by side, each run says what happens in it, and its violation begins w
   expect(withRule).toHaveTextContent('With the rule a leader counts only entries of its own term')
   expect(
     within(without!).getByRole('img', { name: /^A leader lacked .* Invariant violated: / }),
+  ).toBeVisible()
+})
+
+test('a what-if’s verdict names the damage, and then the invariant', async () => {
+  const page = await openPage('#members=3&t=6s&motion=reduced')
+  await runLine(page, 'crash follower')
+  await advanceTime(page, 1)
+  await clickButton(page, 'Add member')
+  await advanceTime(page, 1)
+  await clickButton(page, /^member add n4 →/)
+  await clickButton(page, 'What if it were allowed?', page.getByRole('region', { name: 'What happened' }))
+  expect(
+    page.getByText(/^A change cost the majority, which violates the invariant “Safe reconf/),
   ).toBeVisible()
 })
 

@@ -367,7 +367,7 @@ export const whatIf = {
   releaseTitle: (p: { release: string }) => `What if this were etcd ${p.release}?`,
   namesTitle: 'What if the members had other names?',
   settingsTitle: 'What if the settings were different?',
-  violation: 'An invariant is violated.',
+  violation: (p: { harm: string; name: string }) => `${p.harm}, which violates the invariant “${p.name}”.`,
   'no-quorum': 'The cluster loses its quorum.',
   'failed-requests': 'Fewer requests succeed.',
   incomparable: (p: { reason: string }) => `The runs are not comparable: ${p.reason}`,

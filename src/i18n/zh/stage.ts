@@ -327,7 +327,7 @@ export const whatIf: Catalog<'whatIf'> = {
   releaseTitle: (p) => `如果是 etcd ${p.release} 呢？`,
   namesTitle: '如果成员换一组名字呢？',
   settingsTitle: '如果换一组设置呢？',
-  violation: '有不变式被违反了。',
+  violation: (p) => `${p.harm}，违反了不变式“${p.name}”。`,
   'no-quorum': '集群凑不够法定人数。',
   'failed-requests': '成功的请求变少了。',
   incomparable: (p) => `两次运行无法比较：${p.reason}`,

@@ -64,7 +64,9 @@ function compare(trial: Trial, tolerance: SimMicros): Omit<WhatIfReport, 'first'
     ...{ tolerance, toChangedTime, hasOtherMembers },
   }).filter(({ row, beginsAt }) => beginsAt >= from && (row !== null || !skippedAt.has(beginsAt)))
   const report = { recording, from, until, skipped, differences }
-  if (after.violations > before.violations) return { ...report, harm: 'violation', mismatch: null }
+  const violated = after.violations.find((one) => !before.violations.includes(one))
+  if (violated !== undefined && after.violations.length > before.violations.length)
+    return { ...report, harm: 'violation', violated, mismatch: null }
   const { harm, mismatch } = judgeReplay(trial)
   return { ...report, harm, mismatch: differences.length + skipped.length > 0 ? mismatch : null }
 }
@@ -109,5 +111,8 @@ function applyChange({ seed, config }: Recording, change: WhatIfChange): ReplayS
 function playUntil(recording: Recording, until: SimMicros) {
   const run = new SeekableRun(recording, INVARIANT_CHECKERS)
   if (!advanceWithinBudget(run, posAtEndOfInstant(until))) throw new WorkBudgetExceededError()
-  return { milestones: run.listActivities().milestones, violations: run.violations.length }
+  return {
+    milestones: run.listActivities().milestones,
+    violations: run.violations.map(({ view }) => view.invariant),
+  }
 }

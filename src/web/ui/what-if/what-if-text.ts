@@ -1,5 +1,5 @@
 import type { Lang } from '../../../base/lang.ts'
-import { createCatalogTranslator } from '../../../i18n/translator.ts'
+import { createCatalogTranslator, getLanguagePack } from '../../../i18n/translator.ts'
 import type { WhatIfReport } from '../../../model/what-if.ts'
 import type { KeptWhatIf } from '../../session/store/app-state.ts'
 
@@ -23,12 +23,13 @@ export function formatWhatIfTitle({ original, change, report }: KeptWhatIf, lang
 /** Returns the answer in one sentence. It is empty if only the list can give it. */
 export function formatWhatIfVerdict(
   { change }: KeptWhatIf,
-  { harm, mismatch, differences }: WhatIfReport,
+  { harm, violated, mismatch, differences }: WhatIfReport,
   lang: Lang,
 ): string {
   const t = createCatalogTranslator('whatIf', lang)
   if (mismatch !== null) return t('incomparable', { reason: t(`mismatch-${mismatch}`) })
-  if (harm !== null) return t(harm)
+  if (violated !== undefined) return t('violation', getLanguagePack(lang).invariants[violated])
+  if (harm !== null && harm !== 'violation') return t(harm)
   if (change.kind === 'rule-off') return t('harmless')
   if (differences.length === 0) return t('same')
   return change.kind === 'first' ? '' : t('noWorse')
