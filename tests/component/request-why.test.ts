@@ -13,7 +13,7 @@ test.each([
   ],
   [
     'crash n1\ncrash n2\ncrash n3\nrestart n2\nwait 3s\netcdctl get a --consistency=s --endpoints=n2',
-    'n2 had reached no quorum since its start',
+    'n2 had reached no majority since its start',
     'and serves no client until it does. n2 could not reach a majority.',
   ],
   [

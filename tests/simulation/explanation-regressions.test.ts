@@ -203,7 +203,9 @@ test.each([
 
 test('a member that is cut off does not keep another from timing out first', () => {
   const run = runScript('partition n5 | n1 n2 n3 n4\nwait 3s\ncrash n1\nwait until leader')
-  expect(textOf(whyCardFor(run, lastEvent(run, 'election')))).toContain('Its timer ran out first.')
+  expect(textOf(whyCardFor(run, lastEvent(run, 'election')))).toContain(
+    'It had the shortest timeout, so its timer ran out first.',
+  )
 })
 
 test('a winner whose voter has crashed since is not said to have had no chance', () => {

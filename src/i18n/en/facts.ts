@@ -1,5 +1,9 @@
 import { USER_CLIENT_NAME } from '../../model/input/client-name.ts'
-import type { ClaimOfKind, EntryReplicationStatus } from '../../model/claims/claim.ts'
+import {
+  type ClaimOfKind,
+  type EntryReplicationStatus,
+  hadShortestTimeout,
+} from '../../model/claims/claim.ts'
 import {
   b,
   memberTextPart,
@@ -25,7 +29,7 @@ export const matchIndexFact: StateClaimTemplate<ClaimOfKind<'reached'>> = (f) =>
 
 export const raceFact: StateClaimTemplate<ClaimOfKind<'race'>> = (f) => {
   const start = {
-    first: 'Its timer ran out first. Timeouts are random.',
+    first: `${hadShortestTimeout(f) ? 'It had the shortest timeout, so its' : 'Its'} timer ran out first. Timeouts are random.`,
     timeout:
       f.rows.length === 1
         ? 'Its timer ran out.'

@@ -53,13 +53,13 @@ export const requestCauses: RequestCauseTexts = {
     forward: ({ member: m, peer }) => [p`${name(m)} forwarded it to ${name(peer)}`, 'Forwarded'],
     fsync: ({ member: m }, past) => [p`It ${waits(past)} for ${name(m)}’s fsync`, `${m}: fsync`],
     startup: ({ member: m }, past) => [
-      p`${name(m)} ${has(past)} not reached a quorum since it started, and serves no client until it does`,
+      p`${name(m)} ${has(past)} not reached a majority since it started, and serves no client until it does`,
       `${m}: starting`,
-      `${m} ${has(past)} reached no quorum since its start`,
+      `${m} ${has(past)} reached no majority since its start`,
     ],
     defrag: ({ member: m }, past) => [p`${name(m)} ${is(past)} defragmenting its db`, `${m}: defrag`],
     leader: ({ member: m }, past) => [
-      p`${name(m)} ${past ? 'held' : 'holds'} it for a leader`,
+      p`${name(m)} ${past ? 'held' : 'holds'} it until there ${is(past)} a leader`,
       `${m}: no leader`,
     ],
     'read-index': ({ member: m }, past) => [
@@ -68,7 +68,7 @@ export const requestCauses: RequestCauseTexts = {
       `${m} ${waits(past)} for a read index`,
     ],
     'read-index-lost': ({ member: m }) => [
-      p`${name(m)} asked the leader for a read index, but that message was lost`,
+      p`${name(m)} asked the leader for a read index, but a message was lost`,
       'Message lost',
       `${m}’s ReadIndex was lost`,
     ],
@@ -179,8 +179,7 @@ export const requestCauses: RequestCauseTexts = {
       p`Authentication needs a user named root who has the root role, so that nobody can be locked out.`,
     'auth-missing': () => p`The request names a user, a role or a grant that the auth store does not have.`,
     'auth-off': () => p`The client sent credentials, but authentication is off.`,
-    anonymous: () =>
-      p`etcd needs a user’s name here. With authentication on, every request must carry credentials.`,
+    anonymous: () => p`The request names no user, and etcd needs one here.`,
     denied: () => p`None of this user’s roles allows the request.`,
     'bad-password': () => p`No user has this name and password.`,
     'bad-token': () =>

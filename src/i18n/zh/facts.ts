@@ -1,4 +1,8 @@
-import type { ClaimOfKind, EntryReplicationStatus } from '../../model/claims/claim.ts'
+import {
+  type ClaimOfKind,
+  type EntryReplicationStatus,
+  hadShortestTimeout,
+} from '../../model/claims/claim.ts'
 import {
   b,
   memberTextPart,
@@ -17,7 +21,7 @@ export const matchIndexFact: StateClaimTemplate<ClaimOfKind<'reached'>> = (f) =>
 
 export const raceFact: StateClaimTemplate<ClaimOfKind<'race'>> = (f) => {
   const start = {
-    first: '它的计时器最先到期。选举超时是随机的。',
+    first: `它的${hadShortestTimeout(f) ? '超时最短，所以' : ''}计时器最先到期。选举超时是随机的。`,
     timeout: f.rows.length === 1 ? '它的计时器到期了。' : '它的计时器到期了，不过这不是第一次参选。',
     prompted: '它没有等计时器到期。',
   }[f.start]

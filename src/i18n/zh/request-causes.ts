@@ -39,7 +39,10 @@ export const requestCauses: RequestCauseTexts = {
       `${m} 启动后还没联系上过半成员`,
     ],
     defrag: ({ member: m }, past) => [p`${then(past)}${name(m)} 正在整理 db 的碎片`, `${m} 碎片整理`],
-    leader: ({ member: m }, past) => [p`${then(past)}${name(m)} 留着它，等待领导者`, `${m} 没有领导者`],
+    leader: ({ member: m }, past) => [
+      p`${then(past)}${name(m)} 暂存了请求，等待选出领导者`,
+      `${m} 没有领导者`,
+    ],
     'read-index': ({ member: m }, past) => [
       p`${then(past)}${name(m)} 在等待过半成员确认领导者，以免读到旧值`,
       '等待读索引',
@@ -65,7 +68,7 @@ export const requestCauses: RequestCauseTexts = {
       p`${then(past)}领导者 ${name(m)} 还没有应用租约所依赖的条目`,
       '尚未应用',
     ],
-    compaction: ({ member: m }, past) => [p`${then(past)}${name(m)} 还在删除旧的修订版本`, '正在压缩'],
+    compaction: ({ member: m }, past) => [p`${then(past)}${name(m)} 还在删除旧的修订号`, '正在压缩'],
     transfer: ({ peer }, past) => [p`${then(past)}${name(peer)} 还没有成为领导者`, '尚未转移'],
     learner: ({ member: m }) => [p`${name(m)} 是学习者，不处理这种请求`, `${m} 是学习者`],
     'credentials-dropped': ({ member: m }) => [
@@ -75,8 +78,8 @@ export const requestCauses: RequestCauseTexts = {
     ],
     'awaits-retry': (_, past) =>
       past
-        ? [p`有一次尝试丢失了，重试又来得太晚`, '尝试丢失', '有一次尝试丢失了']
-        : [p`它丢失了，客户端会在超时后重试`, '尝试丢失', '已丢失，将会重试'],
+        ? [p`有一次尝试丢失了，重试又来得太晚`, '请求丢失', '有一次尝试丢失了']
+        : [p`它丢失了，客户端会在超时后重试`, '请求丢失', '已丢失，将会重试'],
     'change-ignored': () => [p`可能还有变更未完成，所以领导者忽略了它`, '被忽略', '被领导者忽略了'],
     overwritten: () => [p`新领导者提交的日志里没有它`, '已被覆盖', '已被新领导者的条目取代'],
     'proposal-lost': ({ member: m, peer, why }) => {
@@ -98,15 +101,15 @@ export const requestCauses: RequestCauseTexts = {
     },
   },
   refusals: {
-    compacted: ({ revision }) => p`修订版本 ${revision} 之前的历史已被压缩，无法恢复。`,
-    'future-revision': ({ revision }) => p`当时这个成员最新的修订版本是 ${revision}。`,
+    compacted: ({ revision }) => p`修订号 ${revision} 之前的历史已被压缩，无法恢复。`,
+    'future-revision': ({ revision }) => p`当时这个成员最新的修订号是 ${revision}。`,
     'no-space': ({ bytes, limit }) =>
       p`db 有 ${bytes} 字节，配额是 ${limit}。一旦写入会超出配额，NOSPACE 告警就会拦住新值，直到你压缩、整理碎片并解除告警。`,
     'too-many-ops': ({ limit }) => p`一个事务最多包含 ${limit} 个操作。`,
     'too-large': ({ limit }) => p`一个请求最多 ${limit} 字节，以免拖慢日志。`,
     overloaded: ({ unapplied }) => p`这个成员还有 ${unapplied} 个已提交的条目没有应用，不再接收新的。`,
     malformed: () => p`请求本身不合法，无论何时发给哪个成员都会失败。`,
-    'duplicate-key': () => p`一个事务只产生一个修订版本，其中每个键只能修改一次。`,
+    'duplicate-key': () => p`一个事务只产生一个修订号，其中每个键只能修改一次。`,
     'key-missing': () => p`这次 put 要沿用键原来的值或租约，所以键必须存在。`,
     'lease-missing': () => p`这个租约已过期、已被撤销，或者从未授予。`,
     'name-taken': () => p`日志中更早的条目已经创建了它。`,
@@ -115,7 +118,7 @@ export const requestCauses: RequestCauseTexts = {
     'no-leader': () => p`这个请求需要领导者，而这个成员当时没有领导者。`,
     'leader-changed': () => p`这个成员在等待原领导者确认读取时，得知了新的领导者。`,
     'not-primary': () => p`只有领导者能续租，而这个成员无法确认自己仍是领导者。`,
-    learner: () => p`学习者只处理可串行化读和状态查询。`,
+    learner: () => p`学习者只处理串行读和状态查询。`,
     corrupt: () => p`成员之间的数据不一致，CORRUPT 告警会拦住请求，直到被解除。`,
     stopping: () => p`当时这个成员正在关闭。`,
     'disk-full': () => p`碎片整理要另写一份 db，而磁盘没有足够的空间。`,
@@ -123,7 +126,7 @@ export const requestCauses: RequestCauseTexts = {
     'needs-root': () => p`认证需要一个名为 root 且拥有 root 角色的用户，以免所有人都被锁在外面。`,
     'auth-missing': () => p`请求提到的用户、角色或授权不在认证存储中。`,
     'auth-off': () => p`客户端发送了凭据，但认证没有开启。`,
-    anonymous: () => p`这里需要用户名。开启认证后，每个请求都必须带上凭据。`,
+    anonymous: () => p`请求没有给出用户名，而这里必须有。`,
     denied: () => p`这个用户的角色都不允许该请求。`,
     'bad-password': () => p`没有用户与这个名字和密码相符。`,
     'bad-token': () => p`令牌已过期，或者早于某次重启或权限变更，客户端必须重新登录。`,

@@ -204,3 +204,16 @@ export interface WriteOutcome extends TermAndIndex {
   readonly leader: Name | null
   readonly leaderTerm: number
 }
+
+/** Returns whether the candidate of a race had drawn a shorter timeout than every other member whose timer was running. */
+export function hadShortestTimeout({
+  member,
+  rows,
+}: {
+  readonly member: Name
+  readonly rows: readonly Pick<RaceRow, 'member' | 'timer'>[]
+}): boolean {
+  const own = rows.find((row) => row.member === member)?.timer?.timeout ?? Infinity
+  const others = rows.flatMap((row) => (row.member === member ? [] : (row.timer?.timeout ?? [])))
+  return others.length > 0 && others.every((timeout) => timeout > own)
+}

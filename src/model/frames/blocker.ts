@@ -36,7 +36,8 @@ export function findBlocker(member: MemberView, need: LeaderNeed, world: World):
   // A write needs an fsync of its own. A read only waits for one that is under way.
   const isStalled = (one: MemberView): boolean =>
     isBlockedOnFsync(one) || (need !== 'read' && one.disk.fsyncMicros > one.tickMicros)
-  if (isStalled(member)) return blame('slow-disk')
+  if (leader === undefined ? isBlockedOnFsync(member) && member.role === 'leader' : isStalled(member))
+    return blame('slow-disk')
   const paused = world.members.find((one) => one.name === member.lead && one.status === 'paused')
   const leaderless: Blocker =
     paused === undefined ? blame('no-leader') : { kind: 'peer-paused', member: name, peer: paused.name }

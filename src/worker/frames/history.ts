@@ -8,7 +8,7 @@ import type { TraceEvent, TraceEventOf } from '../../model/events/trace.ts'
 import { LogEntryCatalog } from './entry-catalog.ts'
 import type { ApplicationView, Exchange, RevisionRow } from '../../model/frames/revisions.ts'
 import { isResponseShown, toObjectRequest, isForegroundKey } from '../../model/application.ts'
-import { buildWorldFromSim } from './world.ts'
+import { buildWorldFromSim, projectWorld } from './world.ts'
 import { summarizeCluster } from '../../model/frames/cluster-status.ts'
 import { RequestTracker } from './request-tracker.ts'
 
@@ -74,7 +74,7 @@ export class RunHistory {
     this.entries.observe(event, sim)
     this.requests.observe(event, sim)
     this.requests.judge(event, sim, () =>
-      buildWorldFromSim(sim, { violations: [], checkers: 0, requests: this.requests }),
+      projectWorld(sim, { violations: [], checkers: 0, requests: this.requests }),
     )
     this.exchanges.observe(event)
     if (mayChangeQuorum(event)) this.checkQuorum(event, sim)

@@ -2,6 +2,7 @@
 import { findHeldRequest, type HeldRequest } from '../../etcd/server/rpc/request-wait.ts'
 import { findBlocker, type LeaderNeed } from '../../model/frames/blocker.ts'
 import { isBlockedOnFsync } from '../../model/frames/cluster-condition.ts'
+import { reachesMajority } from '../../model/frames/reachability.ts'
 import type { Blocker, RequestWait } from '../../model/frames/request-cause.ts'
 import type { World } from '../../model/frames/world.ts'
 import { getRequestRoute } from '../../model/input/client-request.ts'
@@ -76,10 +77,11 @@ export function locateRequest(
       if (traced?.kind === 'apply' && server?.api.defrag != null) return { kind: 'defrag', member: holder }
       return traced ?? { kind: 'fsync', member: holder }
     case 'read-index': {
+      if (traced?.kind === 'read-index-lost') return traced
       const leader = server && sim.memberById(server.nodeLead)
       if (leader?.server?.node.hasDeferredReads === true)
         return { kind: 'read-deferred', member, peer: leader.name }
-      return traced?.kind === 'read-index-lost' ? traced : { ...held, member: holder }
+      return { ...held, member: holder }
     }
     case 'transfer':
       return { kind: 'transfer', member: holder, peer: sim.nameOf(held.peer) }
@@ -121,9 +123,18 @@ export function findWaitBlocker(
   const blocker = findBlocker(holder, need, world)
   const awaitsElection = blocker?.kind === 'no-leader' || blocker?.kind === 'leader-changed'
   if (awaitsElection) return slow.some(({ type }) => type.includes('Vote')) ? slowNetwork : blocker
-  const isShared = ({ type, sentAt, sent }: SimFlight): boolean =>
-    sentAt >= opened.sentAt && (SHARED_MESSAGE_TYPES.has(type) || sent.reads)
-  return blocker ?? (slow.some(isShared) ? slowNetwork : null)
+  if (blocker !== null || slow.length === 0) return blocker
+  const shared = slow.filter(
+    ({ type, sentAt, sent }) => sentAt >= opened.sentAt && (SHARED_MESSAGE_TYPES.has(type) || sent.reads),
+  )
+  const leader = world.members.find(({ name }) => name === world.cluster.leader)
+  const late = world.members.filter(
+    (one) => one !== leader && shared.some(({ from, to }) => from === one.name || to === one.name),
+  )
+  // One slow follower holds up only its own clients.
+  return late.includes(holder) || (leader !== undefined && !reachesMajority(leader, world, late))
+    ? slowNetwork
+    : null
 }
 
 function findFlight(request: number, sim: Simulation): SimFlight | undefined {

@@ -184,6 +184,32 @@ test.each([
   expect(lookAt(run, ms + 2).status).toMatchObject({ obstacle: { kind } })
 })
 
+test('a lost response to a ReadIndex request holds up every read of that member', () => {
+  const get = { ...PUT, request: { verb: 'get', key: 'a', serializable: false } } as const
+  const run = createRun({
+    0: { kind: 'drop-next', type: 'MsgReadIndexResp', from: 'n3', to: 'n1' },
+    1: get,
+    2: get,
+  })
+  expect(lookAt(run, 200).obstacle?.kind).toBe('read-index-lost')
+})
+
+test('one slow follower holds up no write of another member', () => {
+  const run = createRun({ 0: { kind: 'latency', from: 'n3', to: 'n5', micros: 2_000_000 }, 1: PUT })
+  for (let ms = 1; ms < 150; ms += 5) expect(lookAt(run, ms).obstacle, `at ${ms} ms`).toBeUndefined()
+  expect(lookAt(run, 150).state).toBe('ok')
+})
+
+test('a timeout is put down to the fault that has lasted until then, and not to a longer one that is over', () => {
+  const run = createRun({
+    0: { kind: 'pause', member: 'n1' },
+    1: { ...PUT, request: { verb: 'get', key: 'a', serializable: false } },
+    2999: ISOLATE_N1,
+    3000: { kind: 'resume', member: 'n1' },
+  })
+  expect(lookAt(run, 5100).status).toMatchObject({ obstacle: { kind: 'no-majority' } })
+})
+
 const SLOW_NETWORK = { kind: 'slow-network', member: 'n1' } as const
 const delayProposal = (micros: number): Input => ({
   kind: 'delay-next',

@@ -1,3 +1,4 @@
+import { deepEqual } from '../../base/deep-equal.ts'
 import type { WriteOutcome } from '../../model/claims/claim.ts'
 import type { TraceEvent, TraceEventOf } from '../../model/events/trace.ts'
 import { findCommittedEntryRange } from '../../model/frames/entry-status.ts'
@@ -23,6 +24,8 @@ import { type AcknowledgedWrite, judgeRead, listWrites } from './judge-read.ts'
 
 /** How often a waiting request is looked at between inputs. A healthy one is done sooner. */
 const SAMPLE_MICROS: SimMicros = 250_000
+/** A request would have finished in this time if nothing had been in its way. */
+const LASTING_MICROS: SimMicros = 1_000_000
 
 /** What became known about a request at trace event `id`. It holds until the next fact of its kind. */
 type Fact = { readonly id: number } &
@@ -62,6 +65,7 @@ export class RequestTracker {
     } else {
       const transit = traceTransit(event, sim)
       if (transit !== null) this.add(transit.request, { id, kind: 'transit', wait: transit.wait })
+      if (event.kind === 'sent' || event.kind === 'dropped') this.observeReadIndex(event, sim)
     }
   }
 
@@ -71,18 +75,19 @@ export class RequestTracker {
     const { id, at } = event
     const isTick = id > sim.trace.firstRetainedId && sim.trace.at(id - 1).at < at - (at % SAMPLE_MICROS)
     const isFault = event.kind === 'input' && event.input.kind !== 'client'
-    const isLoss = event.kind === 'dropped' && event.type === 'MsgProp'
-    const sent = event.kind === 'client-sent' ? event.request : null
-    if (!isTick && !isFault && !isLoss && sent === null) return
+    const loss = event.kind === 'dropped' && event.type === 'MsgProp' ? sim.trace.get(event.sent) : undefined
+    const only = event.kind === 'client-sent' ? event.request : loss?.kind === 'sent' ? loss.request : null
+    if (!isTick && !isFault && only === null) return
     const waiting = sim.clients
       .flatMap(({ name, requests }) => (isRemoteClientName(name) ? [] : requests))
+      .filter(({ request }) => isTick || isFault || request === only)
       .filter((one) => one.state === 'waiting' && one.isForeground && !isStreamingRequest(one.what))
-      .filter(({ request }) => sent === null || isTick || request === sent)
     if (waiting.length === 0) return
     const world = buildWorld()
     for (const { request } of waiting) {
       const cause = this.causeOf(request, sim, world)
-      if (cause !== null) this.add(request, { id, kind: 'waited', at, cause })
+      if (cause !== null && !deepEqual(cause, this.findLast('waited', request, id)?.cause))
+        this.add(request, { id, kind: 'waited', at, cause })
     }
   }
 
@@ -185,6 +190,20 @@ export class RequestTracker {
       : status
   }
 
+  /** A member has one ReadIndex request at a time, so all its reads wait if that or its response is lost. */
+  private observeReadIndex(
+    { id, kind, type, from, to }: TraceEventOf<'sent' | 'dropped'>,
+    sim: Simulation,
+  ): void {
+    if (type !== 'MsgReadIndex' && type !== 'MsgReadIndexResp') return
+    const member = type === 'MsgReadIndex' ? from : to
+    const reads = sim.member(member).server?.reads
+    const wait = kind === 'dropped' ? ({ kind: 'read-index-lost', member } as const) : null
+    for (const { request } of [...(reads?.current?.reads ?? []), ...(reads?.next ?? [])])
+      if (wait !== null || this.findLast('transit', request, id)?.wait != null)
+        this.add(request, { id, kind: 'transit', wait })
+  }
+
   /** Returns how far the trace has followed a request through Raft, whether or not its client still waits. */
   private followProposal(opened: SimRequest, sim: Simulation): RequestWait | null {
     const [{ request, to: member }, until] = [opened, sim.trace.length]
@@ -243,7 +262,7 @@ export class RequestTracker {
     }
     const last = this.causeOf(request, sim, buildWorld())
     const isFinal = last !== null && WAIT_ENDS[last.wait.kind] === 'never'
-    const cause = isFinal ? last : (this.findLongestCause(request, event.at) ?? last)
+    const cause = isFinal ? last : (this.findMainCause(request, event.at) ?? last)
     if (cause !== null)
       this.add(request, {
         id,
@@ -253,9 +272,15 @@ export class RequestTracker {
       })
   }
 
-  /** Returns what has held a request up for the longest time before `end`, or null if nothing has. */
-  private findLongestCause(request: number, end: SimMicros): RequestCause | null {
+  /** Returns what has held a request up at `end` for a while, or else for the longest time. Null if nothing has. */
+  private findMainCause(request: number, end: SimMicros): RequestCause | null {
     const samples = this.listSamples(request)
+    const last = samples.at(-1)?.cause
+    const changed = samples.findLastIndex(
+      ({ cause }) => !deepEqual(toObstacle(cause), last && toObstacle(last)),
+    )
+    if (last !== undefined && isHeldUp(last) && end - (samples[changed + 1]?.at ?? end) >= LASTING_MICROS)
+      return last
     const totals = new Map<string, { readonly cause: RequestCause; readonly micros: SimMicros }>()
     for (const [i, { at, cause }] of samples.entries()) {
       if (!isHeldUp(cause)) continue
@@ -296,14 +321,14 @@ export function listReplyingRequests(sim: Simulation): ReadonlySet<number> {
   return replying
 }
 
-/** Returns where an event leaves a request's proposal or ReadIndex request, or null if it concerns neither. */
+/** Returns where an event leaves a request's proposal, or null if it concerns none. */
 function traceTransit(
   event: TraceEvent,
   sim: Simulation,
 ): { readonly request: number; readonly wait: RequestWait | null } | null {
   const isAboutMessage = event.kind === 'sent' || event.kind === 'received' || event.kind === 'dropped'
   const isTransit = isAboutMessage
-    ? event.type === 'MsgProp' || event.type === 'MsgReadIndex'
+    ? event.type === 'MsgProp'
     : event.kind === 'proposal-dropped' || event.kind === 'proposed'
   if (!isTransit) return null
   const source = 'sent' in event ? sim.trace.get(event.sent) : event
@@ -319,10 +344,13 @@ function traceTransit(
     return at({ kind: 'proposal-lost', member, peer: event.member, why: event.why })
   if (!isAboutMessage) return null
   const peer = event.to
-  if (event.type === 'MsgReadIndex')
-    return at(event.kind === 'dropped' ? { kind: 'read-index-lost', member } : null)
   if (event.kind === 'sent') return at({ kind: 'forward', member: event.from, peer })
-  if (event.kind === 'dropped') return at({ kind: 'proposal-lost', member: event.from, peer, why: event.why })
+  if (event.kind === 'dropped') {
+    const hasCopy = [...sim.flights.values()].some(
+      (one) => one.type === 'MsgProp' && one.request === request && one.diesAt < 0,
+    )
+    return hasCopy ? null : at({ kind: 'proposal-lost', member: event.from, peer, why: event.why })
+  }
   const { id, server } = sim.member(peer)
   if (server?.membership.isRemoved(sim.member(member).id) === true)
     return at({ kind: 'proposal-lost', member, peer: member, why: 'removed' })

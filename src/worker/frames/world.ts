@@ -49,6 +49,22 @@ export function buildWorldFromSim(
   sim: Simulation,
   known: RunAnalysis,
   before?: World,
+  mayDiffer?: (member: Name) => boolean,
+): World {
+  const projected = projectWorld(sim, known, before, mayDiffer)
+  const clients = projected.clients.map((client, i) =>
+    reuseIfEqual(before?.clients[i], withStatuses(client, sim, known, projected)),
+  )
+  const world = { ...projected, clients: sameElements(before?.clients, clients) }
+  const isSame = (part: keyof World): boolean => world[part] === before?.[part]
+  return before !== undefined && WORLD_PARTS.every(isSame) ? before : world
+}
+
+/** Like `buildWorldFromSim`, but without the statuses and obstacles of the requests. */
+export function projectWorld(
+  sim: Simulation,
+  known: RunAnalysis,
+  before?: World,
   mayDiffer: (member: Name) => boolean = () => true,
 ): World {
   const members = sim.members.map((member, i) => {
@@ -58,7 +74,7 @@ export function buildWorldFromSim(
       : reuseIfEqual(known, buildMemberView(sim, member))
   })
   const { violations, picked } = known
-  const projected: World = {
+  return {
     members: sameElements(before?.members, members),
     links: reuseIfEqual(before?.links, projectLinks(sim)),
     clients: clientsOf(sim).map((client) => projectClient(picked?.narrow(client) ?? client, sim)),
@@ -68,12 +84,6 @@ export function buildWorldFromSim(
     }),
     violations,
   }
-  const clients = projected.clients.map((client, i) =>
-    reuseIfEqual(before?.clients[i], withStatuses(client, sim, known, projected)),
-  )
-  const world = { ...projected, clients: sameElements(before?.clients, clients) }
-  const isSame = (part: keyof World): boolean => world[part] === before?.[part]
-  return before !== undefined && WORLD_PARTS.every(isSame) ? before : world
 }
 
 function sameElements<T>(before: readonly T[] | undefined, after: readonly T[]): readonly T[] {

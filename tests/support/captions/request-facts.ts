@@ -206,6 +206,8 @@ class ReplayedState {
   isRetried = false
   hasReachedLeader = false
   hasArrived = false
+  /** Whether the latest ReadIndex request of the request's member, or its response, was dropped. */
+  hasLostReadIndex = false
   isAnswered = false
   /** Whether the member was down at some time since the client turned to it. */
   hasFoundDown = false
@@ -319,6 +321,10 @@ class ReplayedState {
     if (event.kind === 'input' && event.input.kind === 'stall' && event.input.client === this.client)
       this.isClientStalled = event.input.stalled
     if (event.kind === 'received' && event.msg === this.delivery) this.hasArrived = true
+    if (event.kind === 'sent' || event.kind === 'dropped') {
+      const asker = { MsgReadIndex: event.from, MsgReadIndexResp: event.to }[event.type as string]
+      if (asker === this.to) this.hasLostReadIndex = event.kind === 'dropped'
+    }
     if (event.kind !== 'sent') return
     if (event.type === 'ClientReply') {
       this.hasReplied.add(event.from)
@@ -412,7 +418,7 @@ const OBSTACLE_CLAIMS: Readonly<
     isDropped || (term !== null && committedTerm > term),
   'change-ignored': ({ hasReachedLeader, isDropped, term }) =>
     hasReachedLeader && !isDropped && term === null,
-  'read-index-lost': ({ isDropped, forward }) => isDropped && forward?.type === 'MsgReadIndex',
+  'read-index-lost': ({ hasLostReadIndex }) => hasLostReadIndex,
   'read-deferred': (state, { peer = '' }) =>
     state.listLeaders().includes(peer) && !state.hasCommitted.has(peer),
   'slow-network': (state) => state.hasSlowFlight(),
