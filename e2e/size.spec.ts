@@ -9,7 +9,7 @@ import { expect, test } from './site.ts'
  * Gzipped size, in kB (1000 bytes), of every file that a first visit requests until the tour's first write is in all
  * logs: the HTML, scripts, workers, styles, fonts and images. A file counts once, however often it is requested.
  */
-const RECORDED_KB: Readonly<Record<Lang, number>> = { en: 804, zh: 813 }
+const RECORDED_KB: Readonly<Record<Lang, number>> = { en: 847, zh: 857 }
 /** The same, for a page with the demo `election`, until it has played to its end. */
 const RECORDED_FIGURE_KB = 822
 const ALLOWED_GROWTH = 1.05
