@@ -21,11 +21,7 @@ test.each([
     'n2 could not reach a majority',
     'n2 forwarded it to n1, but their link was cut',
   ],
-  [
-    'crash n2\netcdctl put a 2 --endpoints=n2',
-    'n2 was down',
-    'Its client had no connection to n2. n2 was down.',
-  ],
+  ['crash n2\netcdctl put a 2 --endpoints=n2', 'n2 was down', 'There was no connection to n2. n2 was down.'],
   ['etcdctl put a 2\netcdctl compact 3\netcdctl get a --rev=2', 'compacted', 'The history before revision 3'],
   ['etcdctl get a --rev=9', 'future revision', 'newest revision was 2.'],
   ['etcdctl lease revoke 1f', 'Refused', 'The lease has expired, was revoked, or was never granted.'],

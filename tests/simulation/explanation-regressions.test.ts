@@ -81,7 +81,7 @@ test('the why-card and the caption of a timeout say whether the client or the me
     const done = lastEvent(run, 'client-done')
     return `${textOf(whyCardFor(run, done))} ${partsToPlainText(formatEventCaption(done, 'en') ?? [])}`
   }
-  expect(describeTimeout('5s')).toMatch(/The timeout that c1 sets.*No response reached c1/s)
+  expect(describeTimeout('5s')).toMatch(/The timeout for the request expired.*No response reached c1/s)
   expect(describeTimeout('20s')).toMatch(/etcd’s request timeout.*The member stopped waiting/s)
 })
 

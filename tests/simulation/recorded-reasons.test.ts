@@ -8,6 +8,7 @@ import { selectionCard } from '../../src/i18n/en/views.ts'
 import { formatWhyCard } from '../../src/i18n/format-why-card.ts'
 import { partsToPlainText } from '../../src/i18n/text-part.ts'
 import { getLanguagePack } from '../../src/i18n/translator.ts'
+import { isInvalidVote } from '../../src/model/events/network.ts'
 import { type Pos, posAtEndOfInstant } from '../../src/model/position.ts'
 import { DEFAULT_RECORDING } from '../../src/model/recording/default-recordings.ts'
 import type { Recording } from '../../src/model/recording/recording.ts'
@@ -224,3 +225,22 @@ test.each(fuzzSeeds(6))(
     }
   },
 )
+
+test.each(['', 'crash n1', 'pause n1'])(
+  'an election is put down to the leader’s partition, whatever it does next: %j',
+  (next) => {
+    const script = `set members=3\ncampaign n1\nwait until healthy\npartition n1 | n2 n3\nwait 800ms\n${next}\nwait 5s`
+    const won = eventsOfKind(playLabScript(script).sim, 'election').findLast(
+      ({ result, pre }) => result === 'won' && !pre,
+    )
+    expect(won?.origin).toEqual({ why: 'cut', leader: 'n1' })
+  },
+)
+
+test('a duplicate of a rejection is not taken for a vote', () => {
+  const script = readScript('duplicate-vote').replace('campaign n1', 'campaign n2\ncampaign n1')
+  const ignored = eventsOfKind(playLabScript(script).sim, 'message-ignored').filter(
+    ({ why }) => why === 'duplicate-vote',
+  )
+  expect(ignored.map(isInvalidVote)).toEqual([false])
+})

@@ -110,7 +110,7 @@ function listRepairs(cause: RequestCause, faults: Faults): readonly Input[] {
     case 'peer-paused':
       return pick((key) => key === `process ${blocker.peer}`)
     case 'slow-disk':
-      return pick((key) => key === `disk ${blocker.member}`)
+      return pick((key) => [blocker.member, ...(blocker.others ?? [])].some((name) => key === `disk ${name}`))
     case 'message-loss':
       return pick((key) => key === 'loss')
     case 'slow-network':

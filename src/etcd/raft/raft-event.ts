@@ -31,7 +31,12 @@ export type RaftEvent =
       readonly term: number
       readonly lead: Id64 | null
     } & RoleChangeReason<Id64>)
-  | ({ readonly kind: 'message-ignored'; readonly from: Id64; readonly type: MessageType } & IgnoreReason)
+  | ({
+      readonly kind: 'message-ignored'
+      readonly from: Id64
+      readonly type: MessageType
+      readonly isRejection?: true
+    } & IgnoreReason)
   /**
    * The term changed. `by` and `message` identify the message that carried the higher term, and are null if the node
    * incremented it itself.

@@ -40,10 +40,11 @@ const INTERNAL_TYPES: readonly MessageType[] = [
 ]
 
 /** Reports that the node does not act on a peer's message, or on a request to campaign or to transfer leadership. */
-export function reportIgnored(r: Raft, { type, from }: Message, reason: IgnoreReason): void {
+export function reportIgnored(r: Raft, { type, from, reject }: Message, reason: IgnoreReason): void {
   const isOwn = from === ID_NONE || from === r.id
   if (isOwn ? type !== 'MsgHup' && type !== 'MsgTransferLeader' : INTERNAL_TYPES.includes(type)) return
-  r.journal.emit({ kind: 'message-ignored', from: isOwn ? r.id : from, type, ...reason })
+  const refusal = reject && type.endsWith('VoteResp') && ({ isRejection: true } as const)
+  r.journal.emit({ kind: 'message-ignored', from: isOwn ? r.id : from, type, ...refusal, ...reason })
 }
 
 /** Reports a message that the node has no use for in its role. */

@@ -30,7 +30,7 @@ export const ignoredCaption: EventCaptionTemplate<'message-ignored'> = (e) => {
       ? b`${it} does not start an election.`
       : e.type === 'MsgTransferLeader'
         ? b`${it} starts no transfer to ${from}.`
-        : e.type.endsWith('VoteResp')
+        : e.type.endsWith('VoteResp') && e.isRejection !== true
           ? b`${it} does not count ${from}’s ${e.type === 'MsgVoteResp' ? 'vote' : 'pre-vote'}.`
           : b`${it} ignores ${from}’s ${e.type.endsWith('Resp') ? 'reply' : 'message'}.`
   return p`${head} ${formatIgnoreReason(e)}`
@@ -40,12 +40,13 @@ function formatIgnoreReason(e: Facts<'message-ignored'>): Parts {
   const [it, from] = [name(e.member), name(e.from)]
   switch (e.why) {
     case 'old-term':
-      return p`It is from ${termPart(e.sentTerm)}, and ${it} is in ${termPart(e.ownTerm)}.${e.isAnswered ? p` ${it} replies with its own term.` : ''}`
+      return p`${e.type === 'MsgTimeoutNow' ? 'The request' : 'It'} is from ${termPart(e.sentTerm)}, and ${it} is in ${termPart(e.ownTerm)}.${e.isAnswered ? p` ${it} replies with its own term.` : ''}`
     case 'wrong-role':
       return e.type.endsWith('VoteResp')
         ? p`That round is over, and ${it} is now a ${e.role}.`
         : p`A ${e.role} has no use for this message.`
     case 'duplicate-vote':
+      if (e.isRejection === true) return p`It has counted that rejection already.`
       return p`It has counted that vote already, so it still has ${e.grants} and needs ${e.quorum}.`
     case 'old-ack':
       return p`It already knew that ${from} has its log up to ${e.match}, and matchIndex never decreases.`
@@ -113,7 +114,7 @@ export function formatQuorumLoss(
 export function formatOrigin({ member, origin }: Facts<'election'>): Parts {
   const it = name(member)
   if (!('leader' in origin))
-    return origin.why === 'told' ? p`${it} was told to campaign.` : p`The cluster had no leader yet.`
+    return origin.why === 'told' ? p`${it} was told to campaign.` : p`The cluster had no leader.`
   const leader = p`The last leader, ${name(origin.leader)},`
   const heartbeats = p`The heartbeats of the leader, ${name(origin.leader)},`
   switch (origin.why) {
@@ -130,7 +131,7 @@ export function formatOrigin({ member, origin }: Facts<'election'>): Parts {
     case 'higher-term':
       return p`${leader} saw a higher term in a message from ${name(origin.by)}, and stepped down.`
     case 'old-term':
-      return p`${heartbeats} had a lower term than ${it}, which ignored them.`
+      return p`${it} ignored ${name(origin.leader)}’s heartbeats, because its own term was higher.`
     case 'late':
       return p`${heartbeats} did not reach ${it} before its timer ran out.`
     default:

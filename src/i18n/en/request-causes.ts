@@ -1,6 +1,7 @@
 /** Each reason why a request has no successful reply. Rows, captions and why-cards all read this table. */
 import type { RequestCauseTexts } from '../request-cause-texts.ts'
 import { memberTextPart as name, p } from '../text-part.ts'
+import { memberListParts } from './phrases.ts'
 
 const is = (past: boolean): string => (past ? 'was' : 'is')
 const has = (past: boolean): string => (past ? 'had' : 'has')
@@ -38,17 +39,19 @@ export const requestCauses: RequestCauseTexts = {
       'Leader change',
       'Interrupted by a change of leader',
     ],
-    'slow-disk': ({ member: m }, past) => [p`${name(m)}’s disk ${is(past)} slow`, `${m}: slow disk`],
+    'slow-disk': ({ member: m, others }, past) => [
+      others === undefined
+        ? p`${name(m)}’s disk ${is(past)} slow`
+        : p`The disks of ${memberListParts([m, ...others])} ${past ? 'were' : 'are'} slow`,
+      `${m}: slow disk`,
+    ],
     'message-loss': (_, past) => [p`The network ${is(past)} losing messages`, 'Lossy network'],
     'slow-network': (_, past) => [p`The network ${is(past)} too slow`, 'Slow network'],
 
     'client-stalled': (_, past) => [p`Its client’s process ${is(past)} frozen`, 'Client frozen'],
-    connection: ({ member: m }, past) => [
-      p`Its client ${has(past)} no connection to ${name(m)}`,
-      'No connection',
-    ],
+    connection: ({ member: m }, past) => [p`There ${is(past)} no connection to ${name(m)}`, 'No connection'],
     'connection-lost': ({ member: m }) => [p`${name(m)} went down before it answered`, `${m} was down`],
-    delivery: ({ member: m }, past) => [p`It ${is(past)} still on its way to ${name(m)}`, 'On its way'],
+    delivery: ({ member: m }, past) => [p`${name(m)} ${has(past)} not received it yet`, 'On its way'],
     reply: ({ member: m }, past) => [p`${name(m)}’s reply ${is(past)} still on its way`, 'On its way'],
     forward: ({ member: m, peer }) => [p`${name(m)} forwarded it to ${name(peer)}`, 'Forwarded'],
     fsync: ({ member: m }, past) => [p`It ${waits(past)} for ${name(m)}’s fsync`, `${m}: fsync`],
@@ -59,7 +62,7 @@ export const requestCauses: RequestCauseTexts = {
     ],
     defrag: ({ member: m }, past) => [p`${name(m)} ${is(past)} defragmenting its db`, `${m}: defrag`],
     leader: ({ member: m }, past) => [
-      p`${name(m)} ${past ? 'held' : 'holds'} it until there ${is(past)} a leader`,
+      p`${name(m)} ${is(past)} still waiting for a leader`,
       `${m}: no leader`,
     ],
     'read-index': ({ member: m }, past) => [
@@ -78,7 +81,7 @@ export const requestCauses: RequestCauseTexts = {
       `${peer} ${has(past)} no entry of its term`,
     ],
     commit: ({ index }, past) => [
-      p`It ${waits(past)} for a majority to store entry ${index}`,
+      p`It ${waits(past)} for a majority to acknowledge entry ${index} to a leader`,
       'Not committed',
     ],
     apply: ({ member: m, index }, past) => [

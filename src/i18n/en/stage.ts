@@ -289,6 +289,7 @@ export const why = {
     'The sender is not told. A leader sends missing entries again, and a candidate times out and tries again.',
   'effect.delay':
     'Safety does not depend on timing: the term and the index in a message show whether it is outdated.',
+  'effect.duplicateProposal': 'Raft does not recognize a repeated proposal, so the write is applied twice.',
   'effect.duplicate': 'That does no harm: a vote counts once, and an entry is appended once.',
   'effect.link': 'What was dropped meanwhile stays lost. A leader sends missing entries again.',
   'effect.clock': 'Each member’s timers run on its own clock.',

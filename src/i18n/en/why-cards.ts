@@ -11,14 +11,13 @@ import {
   formatClientCommand,
   type WhyCardTemplatesByKind,
 } from '../text-part.ts'
-import { pluralize, logPointParts, termPart, termListParts, clientPart, memberListParts } from './phrases.ts'
+import { pluralize, logPointParts, termPart, termListParts, memberListParts } from './phrases.ts'
 import { formatCommittedRange, formatTruncatedRange, MEMBER_CHANGE_VERBS } from './raft-captions.ts'
 import { formatOrigin, formatQuorumLoss, formatRoleReason } from './reasons.ts'
 import { formatLostWrites, formatWrite } from './cluster-captions.ts'
 import type { LostWrites } from '../../model/events/clients.ts'
 import { classifyFatalError } from '../../model/events/processes.ts'
 import type { ClaimOfKind } from '../../model/claims/claim.ts'
-import { USER_CLIENT_NAME } from '../../model/input/client-name.ts'
 
 export const electionExplanations = {
   vote: {
@@ -92,7 +91,7 @@ export const electionExplanations = {
     answer: (e) =>
       e.why === 'old-term'
         ? p`It answers a campaign for ${termPart(e.sentTerm)}, and ${memberTextPart(e.member)} has moved on to ${termPart(e.ownTerm)}, in which ${memberTextPart(e.from)} may vote for someone else.`
-        : p`${memberTextPart(e.member)} has counted it already. A majority is one of voters, not of messages, which can arrive twice.`,
+        : p`${memberTextPart(e.member)} has counted it already. A majority counts voters, not messages, which can arrive twice.`,
   },
   campaign: {
     question: (e) => p`Why does ${memberTextPart(e.member)} campaign while there is a leader?`,
@@ -309,14 +308,14 @@ export const memberAndClientExplanations = {
         return p`The member could not complete it within etcd’s request timeout, which is 5 s plus two election timeouts.`
       switch (e.status) {
         case 'unavailable':
-          return p`No member that ${clientPart(e.client)} ${e.client === USER_CLIENT_NAME ? 'know' : 'knows'} responds.`
+          return p`The request named no other member that was running.`
         case 'error':
           return p`The response was: ${e.text}.`
         case 'lost':
           return p`The connection to the member that had the request broke before a response arrived.`
         case 'timeout':
         case 'ok':
-          return p`The timeout that ${clientPart(e.client)} ${e.client === USER_CLIENT_NAME ? 'set' : 'sets'} for a request expired.`
+          return p`The timeout for the request expired.`
       }
     },
   },

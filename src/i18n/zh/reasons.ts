@@ -35,7 +35,7 @@ export const ignoredCaption: EventCaptionTemplate<'message-ignored'> = (e) => {
       ? b`${it} 没有发起选举。`
       : e.type === 'MsgTransferLeader'
         ? b`${it} 没有开始向 ${from} 移交领导权。`
-        : e.type.endsWith('VoteResp')
+        : e.type.endsWith('VoteResp') && e.isRejection !== true
           ? b`${it} 没有计入 ${from} 的${e.type === 'MsgVoteResp' ? '票' : '预投票'}。`
           : b`${it} 忽略了 ${from} 的${e.type.endsWith('Resp') ? '回复' : '消息'}。`
   return p`${head}${formatIgnoreReason(e)}`
@@ -45,17 +45,18 @@ function formatIgnoreReason(e: Facts<'message-ignored'>): Parts {
   const [it, from] = [name(e.member), name(e.from)]
   switch (e.why) {
     case 'old-term':
-      return p`它属于${termPart(e.sentTerm)}，而 ${it} 已在${termPart(e.ownTerm)}。${e.isAnswered ? p`${it} 回复了自己的任期。` : ''}`
+      return p`${e.type === 'MsgTimeoutNow' ? '这个请求' : '它'}属于${termPart(e.sentTerm)}，而 ${it} 已在${termPart(e.ownTerm)}。${e.isAnswered ? p`${it} 回复了自己的任期。` : ''}`
     case 'wrong-role':
       return e.type.endsWith('VoteResp')
         ? p`那一轮已经结束，${it} 现在是${ROLE_NAMES[e.role]}。`
         : p`${ROLE_NAMES[e.role]}不处理这种消息。`
     case 'duplicate-vote':
+      if (e.isRejection === true) return p`这次拒绝已经记过了。`
       return p`这张票已经记过，所以它仍是 ${e.grants} 票，需要 ${e.quorum} 票。`
     case 'old-ack':
       return p`它早已知道 ${from} 的日志复制到了 ${e.match}，matchIndex 不会减小。`
     case 'old-rejection':
-      return p`这是对早先一次尝试的回复，${it} 已经不在试索引 ${e.index} 了。`
+      return p`这是对早先一次尝试的回复，${it} 已不再尝试索引 ${e.index}。`
     case 'below-commit':
       return p`prevLogIndex ${e.index} 小于它的 commitIndex ${e.commit}。它回复自己的 commitIndex。`
     case 'unknown-sender':
@@ -115,7 +116,7 @@ export function formatQuorumLoss(
 export function formatOrigin({ member, origin }: Facts<'election'>): Parts {
   const it = name(member)
   if (!('leader' in origin))
-    return origin.why === 'told' ? p`${it} 是被要求参选的。` : p`集群还没有过领导者。`
+    return origin.why === 'told' ? p`${it} 是被要求参选的。` : p`集群当时没有领导者。`
   const leader = p`上一任领导者 ${name(origin.leader)}`
   const heartbeats = p`领导者 ${name(origin.leader)} 的心跳`
   switch (origin.why) {

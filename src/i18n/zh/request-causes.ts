@@ -1,5 +1,6 @@
 import type { RequestCauseTexts } from '../request-cause-texts.ts'
 import { memberTextPart as name, p } from '../text-part.ts'
+import { memberListParts } from './phrases.ts'
 
 const then = (past: boolean): string => (past ? '当时' : '')
 
@@ -22,14 +23,17 @@ export const requestCauses: RequestCauseTexts = {
       '领导者更替',
       '被领导者更替打断',
     ],
-    'slow-disk': ({ member: m }, past) => [p`${then(past)}${name(m)} 的磁盘太慢`, `${m} 磁盘慢`],
+    'slow-disk': ({ member: m, others = [] }, past) => [
+      p`${then(past)}${memberListParts([m, ...others])} 的磁盘太慢`,
+      `${m} 磁盘慢`,
+    ],
     'message-loss': (_, past) => [p`${then(past)}网络大量丢包`, '网络丢包'],
     'slow-network': (_, past) => [p`${then(past)}网络延迟太高`, '网络太慢'],
 
     'client-stalled': (_, past) => [p`${then(past)}客户端进程被冻结`, '客户端冻结'],
     connection: ({ member: m }, past) => [p`${then(past)}客户端连不上 ${name(m)}`, '没有连接'],
     'connection-lost': ({ member: m }) => [p`${name(m)} 还没响应就宕机了`, `${m} 当时宕机`],
-    delivery: ({ member: m }, past) => [p`${then(past)}它还在发往 ${name(m)} 的途中`, '还在途中'],
+    delivery: ({ member: m }, past) => [p`${then(past)}${name(m)} 还没有收到它`, '还在途中'],
     reply: ({ member: m }, past) => [p`${then(past)}${name(m)} 的响应还在途中`, '还在途中'],
     forward: ({ member: m, peer }) => [p`${name(m)} 把它转发给了 ${name(peer)}`, '已转发'],
     fsync: ({ member: m }, past) => [p`${then(past)}它在等待 ${name(m)} 的 fsync`, `${m} 等待 fsync`],
@@ -39,10 +43,7 @@ export const requestCauses: RequestCauseTexts = {
       `${m} 启动后还没联系上过半成员`,
     ],
     defrag: ({ member: m }, past) => [p`${then(past)}${name(m)} 正在整理 db 的碎片`, `${m} 碎片整理`],
-    leader: ({ member: m }, past) => [
-      p`${then(past)}${name(m)} 暂存了请求，等待选出领导者`,
-      `${m} 没有领导者`,
-    ],
+    leader: ({ member: m }, past) => [p`${then(past)}${name(m)} 还在等待领导者`, `${m} 没有领导者`],
     'read-index': ({ member: m }, past) => [
       p`${then(past)}${name(m)} 在等待过半成员确认领导者，以免读到旧值`,
       '等待读索引',
@@ -58,7 +59,7 @@ export const requestCauses: RequestCauseTexts = {
       `${peer} 尚未提交`,
       `${peer} 没有本任期的条目`,
     ],
-    commit: ({ index }, past) => [p`${then(past)}它在等待过半成员保存条目 ${index}`, '尚未提交'],
+    commit: ({ index }, past) => [p`${then(past)}它在等待过半成员向领导者确认条目 ${index}`, '尚未提交'],
     apply: ({ member: m, index }, past) => [p`${then(past)}${name(m)} 还没有应用条目 ${index}`, '尚未应用'],
     alarm: ({ member: m }, past) => [
       p`${then(past)}${name(m)} 的 db 已满，而 NOSPACE 告警还没有提交`,

@@ -259,6 +259,7 @@ export const why: Catalog<'why'> = {
   'ballot.in-lease': (p) => `${formatList(p.names)} 还有领导者，没有理会它。`,
   'effect.drop': '发送方不会知道。领导者会补发缺少的条目，候选人超时后会再试。',
   'effect.delay': '安全性不依赖时间：看消息里的任期和索引，就知道它是否过时。',
+  'effect.duplicateProposal': 'Raft 识别不了重复的提案，所以这次写入会被应用两次。',
   'effect.duplicate': '这没有害处：一张票只记一次，一个条目只追加一次。',
   'effect.link': '这期间丢掉的消息不会再来。领导者会补发缺少的条目。',
   'effect.clock': '每个成员的计时器都按它自己的时钟走。',

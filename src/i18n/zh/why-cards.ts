@@ -89,7 +89,7 @@ export const electionExplanations = {
     answer: (e) =>
       e.why === 'old-term'
         ? p`这张票投的是${termPart(e.sentTerm)}，而 ${memberTextPart(e.member)} 已经到了${termPart(e.ownTerm)}。在新任期里，${memberTextPart(e.from)} 可以投给别人。`
-        : p`${memberTextPart(e.member)} 已经记过这张票。过半数的是成员，不是消息：消息可能重复。`,
+        : p`${memberTextPart(e.member)} 已经记过这张票。过半是按成员算的，不是按消息：消息可能重复。`,
   },
   campaign: {
     question: (e) => p`明明有领导者，${memberTextPart(e.member)} 为什么还参选？`,
@@ -297,7 +297,7 @@ export const memberAndClientExplanations = {
         return p`成员没能在 etcd 的请求时限内完成它。这个时限是 5 秒加两个选举超时。`
       switch (e.status) {
         case 'unavailable':
-          return p`${clientPart(e.client)}知道的成员，一个也没有响应。`
+          return p`请求没有指定其他正在运行的成员。`
         case 'error':
           return p`回复是：${e.text}。`
         case 'lost':

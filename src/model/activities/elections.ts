@@ -62,7 +62,8 @@ export function recognizeElection(state: Elections, event: TraceEvent, cause: Po
       const campaign = state.campaigns.get(event.member)
       if (isInvalidVote(event)) return campaign === undefined ? null : join('vote-ignored', campaign.activity)
       const isAtInput = cause !== null && comparePos(cause, posBefore(event)) === 0
-      const isOrder = event.type === 'MsgHup' ? isAtInput : event.type === 'MsgTimeoutNow'
+      const isOrder =
+        event.type === 'MsgHup' ? isAtInput : event.type === 'MsgTimeoutNow' && campaign === undefined
       return isOrder ? join('campaign-refused', event.type === 'MsgHup' ? event.id : undefined) : null
     }
     case 'vote': {

@@ -41,6 +41,8 @@ export type NetworkEvent =
       readonly member: Name
       readonly from: Name
       readonly type: MessageType
+      /** Set if the message refuses a vote. */
+      readonly isRejection?: true
     } & IgnoreReason)
 
 /** Filters heartbeats out of the event log, which they would flood. */
@@ -48,8 +50,16 @@ const isNotHeartbeat = ({ type }: { readonly type: FlightMessageType }): boolean
   type !== 'MsgHeartbeat' && type !== 'MsgHeartbeatResp'
 
 /** Returns whether a member has ignored a vote that it would be unsafe to count: an old one, or a duplicate. */
-export function isInvalidVote({ type, why }: { readonly type: MessageType; readonly why: string }): boolean {
-  return type.endsWith('VoteResp') && (why === 'old-term' || why === 'duplicate-vote')
+export function isInvalidVote({
+  type,
+  why,
+  isRejection,
+}: {
+  readonly type: MessageType
+  readonly why: string
+  readonly isRejection?: true
+}): boolean {
+  return type.endsWith('VoteResp') && isRejection !== true && (why === 'old-term' || why === 'duplicate-vote')
 }
 
 /**

@@ -52,14 +52,19 @@ export function findBlocker(member: MemberView, need: LeaderNeed, world: World):
       slow[0] !== undefined &&
       !world.members.some((one) => one.status === 'running' && reachesMajority(one, world, slow))
     )
-      return blame('slow-disk', slow[0].name)
+      return blameDisks(slow[0], slow)
     return need === 'commit' ? blame('leader-changed') : leaderless
   }
   const stalled = world.members.filter((one) => one.status === 'running' && isStalled(one))
   if (stalled.includes(leader)) return blame('slow-disk', leader.name)
   if (stalled[0] !== undefined && !reachesMajority(leader, world, stalled))
-    return blame('slow-disk', stalled[0].name)
+    return blameDisks(stalled[0], stalled)
   return member.lead !== leader.name && need !== 'commit' ? leaderless : null
+}
+
+function blameDisks({ name }: MemberView, all: readonly MemberView[]): Blocker {
+  const others = all.map((one) => one.name).filter((one) => one !== name)
+  return { kind: 'slow-disk', member: name, ...(others.length > 0 && { others }) }
 }
 
 /** Returns whether a member that is no leader exchanges messages with a voter that may become one. */

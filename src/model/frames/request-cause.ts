@@ -92,11 +92,12 @@ export type Blocker = {
         | 'no-leader'
         /** The same, after a leader has appended the write. The member learns the outcome from the next one. */
         | 'leader-changed'
-        | 'slow-disk'
         /** The network loses at least half of all messages. */
         | 'message-loss'
         | 'slow-network'
     }
+  /** `others` have slow disks too, and no majority does without them all. */
+  | { readonly kind: 'slow-disk'; readonly others?: readonly Name[] }
   /** The member has forwarded the request to a paused `peer`, or still takes that one for the leader. */
   | { readonly kind: 'peer-paused'; readonly peer: Name }
 )

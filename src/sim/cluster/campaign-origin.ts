@@ -27,13 +27,28 @@ export function findTimeoutOrigin(
   const last = findLastLeader(cluster, member)
   if (last?.tenure == null) return { why: 'no-leader' }
   const { name: leader, tenure, status, lastPause, sync } = last
+  const missed = member.missedHeartbeat
+  // What a leader does once it is cut off from the majority comes too late to matter to this member.
+  if (
+    missed?.from === leader &&
+    missed.why === 'cut' &&
+    missed.at >= tenure.since &&
+    isIsolated(cluster, last, member)
+  )
+    return { why: 'cut', leader }
   if (tenure.end !== undefined) return tenure.end
   if (status === 'down' || last.incarnation !== tenure.incarnation) return { why: 'exited', leader }
   if (lastPause !== null && (lastPause.until ?? Infinity) >= since) return { why: 'paused', leader }
-  const missed = member.missedHeartbeat
   if (missed?.from === leader && missed.at >= since) return { why: missed.why, leader }
   const isStalled = sync !== null && cluster.at - sync.startedAt > last.tickMicros
   return { why: isStalled ? 'slow-disk' : 'late', leader }
+}
+
+/** Returns whether cut links keep a leader's messages from `member`, and from a majority of the voters. */
+function isIsolated({ members, links }: SimClusterState, leader: SimMember, member: SimMember): boolean {
+  const voters = members.filter(({ membershipStatus }) => membershipStatus === 'voter')
+  const reached = voters.filter((one) => one === leader || !links.isCut(leader.name, one.name))
+  return links.isCut(leader.name, member.name) && 2 * reached.length <= voters.length
 }
 
 function findLastLeader({ members }: SimClusterState, { identity }: SimMember): SimMember | undefined {

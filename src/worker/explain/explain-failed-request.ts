@@ -4,6 +4,7 @@ import type { LostWrites } from '../../model/events/clients.ts'
 import type { TraceEventOf } from '../../model/events/trace.ts'
 import { createWhyCard, findLastEvent, type WhyCardInputs } from './explain-context.ts'
 import { findLostEntryRange, findCommittedEntryRange } from '../../model/frames/entry-status.ts'
+import { isReadOnlyRequest } from '../../model/input/client-request.ts'
 import { termAtIndex } from '../../model/frames/world.ts'
 
 type Done = TraceEventOf<'client-done'>
@@ -71,7 +72,7 @@ const NON_WRITE_VERBS: ReadonlySet<string> = new Set([
 
 /** Returns the status of a write when its client stopped waiting, and its eventual outcome. */
 function writeFacts({ request, what }: Done, context: WhyCardInputs): readonly (ClusterStateClaim | null)[] {
-  if (NON_WRITE_VERBS.has(what.verb)) return []
+  if (isReadOnlyRequest(what) || NON_WRITE_VERBS.has(what.verb)) return []
   const { world } = context
   const entry = context.entryOf(request)
   const outcome = context.outcomeOf(request)

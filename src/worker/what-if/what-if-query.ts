@@ -64,7 +64,7 @@ function compare(trial: Trial, tolerance: SimMicros): Omit<WhatIfReport, 'first'
     ...{ tolerance, toChangedTime, hasOtherMembers },
   }).filter(({ row, beginsAt }) => beginsAt >= from && (row !== null || !skippedAt.has(beginsAt)))
   const report = { recording, from, until, skipped, differences }
-  const violated = after.violations.find((one) => !before.violations.includes(one))
+  const violated = after.violations.find((one) => !before.violations.includes(one)) ?? after.violations.at(-1)
   if (violated !== undefined && after.violations.length > before.violations.length)
     return { ...report, harm: 'violation', violated, mismatch: null }
   const { harm, mismatch } = judgeReplay(trial)

@@ -162,7 +162,8 @@ export function verifyOrigin({ id, member, origin }: TraceEventOf<'election'>, s
       )
     default:
       return (
-        end === undefined &&
+        // A cut link keeps the member from hearing what became of the leader afterward.
+        (end === undefined || origin.why === 'cut') &&
         since.some(
           (one) =>
             one.kind === 'dropped' &&

@@ -22,7 +22,7 @@ export const RPC_ERRORS = {
   invalidSortOption: 'etcdserver: invalid sort option',
   compacted: `etcdserver: ${MVCC_ERRORS.ErrCompacted}`,
   futureRevision: `etcdserver: ${MVCC_ERRORS.ErrFutureRev}`,
-  diskFull: 'no space left on device',
+  diskFull: 'rpc error: code = Unknown desc = write {path}: no space left on device',
   proposalDropped: 'rpc error: code = Unknown desc = raft proposal dropped',
   noSpace: 'etcdserver: mvcc: database space exceeded',
   leaseNotFound: 'etcdserver: requested lease not found',

@@ -17,8 +17,7 @@ export function beginDefrag(server: ServerState, request: number, host: ServerHo
   host.log(DEFRAG_LOG_LINES.begun)
   if (server.disk.full) {
     // etcd uses a random suffix for the temporary file.
-    const error = `write ${DB_PATH}.tmp.${request}: ${RPC_ERRORS.diskFull}`
-    host.respond(request, errorResponse(`rpc error: code = Unknown desc = ${error}`))
+    host.respond(request, errorResponse(RPC_ERRORS.diskFull.replace('{path}', `${DB_PATH}.tmp.${request}`)))
     // DIFF(etcd): real etcd panics only when it next accesses its db.
     if (server.options.etcd.has('panics-after-failed-defrag')) server.exitFatally(FAILED_DEFRAG_PANIC, host)
     return

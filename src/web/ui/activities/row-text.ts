@@ -5,6 +5,7 @@ import { clientDisplayName, createCatalogTranslator } from '../../../i18n/transl
 import { formatSeconds } from '../../../base/text.ts'
 import type { Lang } from '../../../base/lang.ts'
 import { shorten, toPrintableText } from '../../../base/text.ts'
+import { isInvalidVote } from '../../../model/events/network.ts'
 import type { Milestone, RemoteRequest } from '../../../model/activities/activity.ts'
 import type { MilestoneName } from '../../../model/activities/milestones.ts'
 import {
@@ -119,7 +120,7 @@ function describeCampaigns({ milestones }: ActivityRow, { lang, hidesHints }: Ro
   const last = milestones.findLast(({ event }) => event.kind !== 'written')?.event
   if (last?.kind === 'vote' && last.reason === 'in-lease')
     return { title, result: t(hidesHints === true ? 'rejected' : 'ignored'), isAlert: true }
-  if (last?.kind === 'message-ignored')
+  if (last?.kind === 'message-ignored' && isInvalidVote(last))
     return { title, result: t(last.why === 'old-term' ? 'oldVote' : 'duplicateVote') }
   const tries = milestones.filter(
     ({ event, name }) => event.kind === 'campaign' && name !== 'votes-requested',

@@ -97,7 +97,7 @@ export function describeWhy(
   hidesHints: boolean,
   lang: Lang,
 ): WhyText | null {
-  const own = card && formatWhyCard(card, lang)
+  const own = card && formatWhyCard(hidesHints ? withoutOrigin(card) : card, lang)
   if (subject.kind !== 'event') return own
   const { event, name } = subject
   if (event.kind === 'sent') return describeCatchUp(event.from, event.to, [], lang)
@@ -114,6 +114,14 @@ export function describeWhy(
     ...why,
     text: joinSentences(event.kind === 'client-done' ? sentences : sentences.toReversed(), lang),
   }
+}
+
+/** The fault that has caused an election may be the answer to an exercise. */
+function withoutOrigin(card: WhyCardData): WhyCardData {
+  const { subject } = card
+  if (subject.kind !== 'election' || !('leader' in subject.origin) || subject.origin.why === 'transfer')
+    return card
+  return { ...card, subject: { ...subject, origin: { why: 'late', leader: subject.origin.leader } } }
 }
 
 function describeCatchUp(leader: Name, name: Name, progress: Parts, lang: Lang): WhyText {
@@ -168,6 +176,8 @@ function describeEffect(event: TraceEvent, lang: Lang): Parts {
   const t = createCatalogTranslator('why', lang)
   if (event.kind === 'client-sent' && isStreamingRequest(event.what))
     return plainTextParts(t('effect.stream'))
+  if (event.kind === 'input' && event.input.kind === 'duplicate-next' && event.input.type === 'MsgProp')
+    return plainTextParts(t('effect.duplicateProposal'))
   if (!Object.hasOwn(EFFECTS, kind)) return []
   return plainTextParts(t(`effect.${EFFECTS[kind as keyof typeof EFFECTS]}`))
 }
