@@ -280,6 +280,12 @@ test('the minority of a partition stays one on fewer members', () => {
   expect(listActions(report)).toMatchObject([{ groups: [[leader], { length: 2 }] }])
 })
 
+test('a partition without a majority gains none from further members', () => {
+  const original = play({ kind: 'partition', groups: [['n1', 'n2'], ['n3', 'n4'], ['n5']] })
+  const [partition] = listActions(ask(original, resize(original, 7)))
+  expect(partition).toMatchObject({ groups: [{ length: 3 }, { length: 2 }, { length: 2 }] })
+})
+
 test('a partition cuts off the new leader, and further members join the larger side', () => {
   const original = play({ kind: 'partition', groups: [['n3'], ['n1', 'n2', 'n4', 'n5']] })
   const report = ask(original, resize(original, 7))

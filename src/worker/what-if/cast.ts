@@ -146,15 +146,20 @@ export class Cast {
       .filter(({ name }) => groups[largest]?.includes(name) !== true)
       .sort((a, b) => Number(b.isLeader) - Number(a.isLeader) || Number(b.isRunning) - Number(a.isRunning))
       .map(({ name }) => name)
-    const room = Math.max(1, Math.floor((names.length - (2 * cutOff.length < roles.length ? 1 : 0)) / 2))
+    const hasNoMajority = 2 * cutOff.length >= roles.length
+    const room = Math.max(1, Math.floor((names.length - (hasNoMajority ? 0 : 1)) / 2))
     // Without a majority, every side keeps its members as long as there are enough.
-    const count = groups.length > 2 && 2 * cutOff.length >= roles.length ? names.length - 1 : room
+    const count = groups.length > 2 && hasNoMajority ? names.length - 1 : room
     for (const name of cutOff.splice(count)) this.counterparts.delete(name)
     const found = this.assign(cutOff, runs)
     const others = names.filter((name) => ![...found.values()].includes(name))
-    const sides = groups
-      .map((group, i) => (i === largest ? others : group.flatMap((name) => found.get(name) ?? [])))
-      .filter((side) => side.length > 0)
+    const all = groups.map((group, i) =>
+      i === largest ? others : group.flatMap((name) => found.get(name) ?? []),
+    )
+    // A partition without a majority must not gain one from the members that are new.
+    while (hasNoMajority && groups.length > 2 && 2 * others.length > names.length && others.length > 1)
+      all.reduce((a, b) => (b.length < a.length ? b : a)).push(...others.splice(-1))
+    const sides = all.filter((side) => side.length > 0)
     return sides.length > 1 ? { kind: 'partition', groups: sides } : null
   }
 }
