@@ -1,7 +1,7 @@
 /** Every text of a violation names the damage first. The invariant follows as a demand, which cannot be read as a fact. */
 import type { InvariantName } from '../model/invariants.ts'
 
-export interface InvariantText {
+interface InvariantText {
   readonly name: string
   /** What must hold, as a clause. */
   readonly demand: string

@@ -66,8 +66,9 @@ test('adding before removing a dead member is rejected, and the other order keep
 test('without the strict check, adding before removing loses the quorum', async () => {
   const page = await openPage(`${RUN}&panel=console&set.rulesOff=strict-reconfig-check`)
   await complete(page, clickPowerButton(page, readMemberInRole(page, 'follower').name))
-  await runLine(page, 'etcdctl member add n4 --peer-urls=http://127.0.0.1:42380')
   expect(getSummary(page)).toHaveTextContent('Rule off: “reject membership changes that risk quorum loss”')
+  await runLine(page, 'etcdctl member add n4 --peer-urls=http://127.0.0.1:42380')
+  expect(getSummary(page)).toHaveTextContent('A change cost the majority')
   expect(getSummary(page)).toHaveTextContent('4 voters, quorum 3, no majority')
   await advanceTime(page, 3)
   expect(readMembers(page).map(({ role }) => role)).not.toContain('leader')

@@ -16,7 +16,7 @@ import {
   type Step,
 } from '../support/captions/console-play.ts'
 import { findRunContradictions } from '../support/captions/oracle.ts'
-import { listFalseCauses } from '../support/captions/request-facts.ts'
+import { listFalseCauses } from '../support/captions/request-causes.ts'
 import { rotateColumns } from '../support/scale.ts'
 import { fuzzSeeds } from '../support/seeds.ts'
 

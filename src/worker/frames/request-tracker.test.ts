@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 
-import { hasObstacleHeld } from '../../../tests/support/captions/request-facts.ts'
+import { hasObstacleHeld } from '../../../tests/support/captions/request-causes.ts'
 import { idToHex } from '../../base/id64.ts'
 import type { RequestObstacle } from '../../model/frames/request-cause.ts'
 import type { Input, SimInputOfKind } from '../../model/input/input.ts'

@@ -49,7 +49,7 @@ export function isStateTrue(facts: StateFacts, world: World): boolean {
   }
 }
 
-/** Checks why a request waits. `request-facts.ts` checks what has become of its messages and its entry. */
+/** Checks why a request waits. `request-causes.ts` checks what has become of its messages and its entry. */
 function isInTheWay(obstacle: RequestObstacle, { to, what }: ClientRequestView, world: World): boolean {
   const { kind, member: name } = obstacle
   const peer = 'peer' in obstacle ? obstacle.peer : undefined

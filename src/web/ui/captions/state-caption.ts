@@ -52,7 +52,7 @@ const OUTLOOKS: Readonly<Partial<Record<RequestObstacle['kind'], 'unanswered' | 
 
 type RequestNoun = 'read' | 'write' | 'request'
 
-export function nameRequest({ what: { verb }, status, to }: ClientRequestView, world: World): RequestNoun {
+function nameRequest({ what: { verb }, status, to }: ClientRequestView, world: World): RequestNoun {
   const isConnected = (member: MemberView): boolean => reachesMajority(member, world)
   const entry = status?.kind === 'appended' ? status.entry : undefined
   const hasEscaped =
