@@ -33,7 +33,7 @@ test('a message opens in flight, can be delayed, and then says what its receiver
   await expect(card).toContainText('it reaches n3 at 3.100 s')
   await card.getByRole('button', { name: 'Skip ahead' }).click()
   // The leader has sent the entry again in the meantime.
-  await expect(card).toContainText('n3 already has entry 13, so its log still ends at 13.')
+  await expect(card).toContainText('Its prevLogIndex, 12, is below n3’s commitIndex, 13.')
   await expect(card.getByRole('button', { name: 'Drop' })).toHaveCount(0)
 })
 

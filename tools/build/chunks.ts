@@ -51,7 +51,7 @@ function getChunkName(id: string, graph: Rolldown.ChunkingContext): string | nul
   const importers = listImporters(id, graph, 'static')
   const [startsApp, startsFigure] = [hasPage(importers, 'index.html'), hasPage(importers, 'embed.html')]
   // Imports only point down, so these three form no cycle.
-  if (startsApp && startsFigure)
+  if ((startsApp && startsFigure) || isSharedByLanguages(importers))
     return path.includes('/node_modules/') ? 'libraries' : path.includes('/src/web/') ? 'web' : 'core'
   // The app imports parts of `figure-screen` for its own stories, so the code that starts a frame stays in its entry.
   if (startsFigure) return /\/src\/web\/app\/|\.html$/.test(path) ? null : 'figure-screen'
@@ -60,6 +60,11 @@ function getChunkName(id: string, graph: Rolldown.ChunkingContext): string | nul
   const lazyImporters = importers.flatMap((one) => graph.getModuleInfo(one)?.dynamicImporters ?? [])
   if (!lazyImporters.some((one) => DEFERS_CONTROLS.test(normalizePath(one)))) return null
   return hasPage(listImporters(id, graph, 'static and dynamic'), 'embed.html') ? 'controls' : 'app-controls'
+}
+
+/** Otherwise one language's texts would have to load another's, or the deferred controls. */
+function isSharedByLanguages(importers: readonly string[]): boolean {
+  return LANGS.every((lang) => hasPage(importers, `i18n/${lang}/startup.ts`))
 }
 
 function hasPage(modules: readonly string[], page: string): boolean {
