@@ -38,7 +38,7 @@ import type { RequestMessage } from '../base/request-client.ts'
 import { ParkedRuns } from './run/parked-runs.ts'
 import { ReadAhead } from './run/read-ahead.ts'
 import { createLoadGuard, withinBudget } from './run/load-budget.ts'
-import { advanceInSlices, finishWork, type SlicedWork } from './run/sliced-work.ts'
+import { advanceInSlices, extendReachInSlices, finishWork, type SlicedWork } from './run/sliced-work.ts'
 import type { TakeWarmRun } from './warm-up.ts'
 
 /** Simulation steps per `catch-up` request. */
@@ -162,7 +162,8 @@ export class WorkerHost {
       return this.handleQueued()
     }
     this.queued ??= []
-    this.options.post({ kind: 'progress', id, request: request.kind, done: slice.value })
+    const isCancelable = request.kind !== 'load' || request.progress === 'cancelable'
+    this.options.post({ kind: 'progress', id, request: request.kind, done: slice.value, isCancelable })
     this.options.defer(() => this.guarded(() => this.runSlice(message, work)), 'request')
   }
 
@@ -204,7 +205,7 @@ export class WorkerHost {
   private handleCommand(message: WorkerRequest<keyof RunCommands>): Outcome | SlicedWork<Outcome> {
     if (message.kind === 'load') {
       const loading = withinBudget(this.load(message))
-      return message.isCancelable === true ? loading : finishWork(loading)
+      return message.progress === undefined ? finishWork(loading) : loading
     }
     const { run, undoHistory } = this
     if (run === null || undoHistory === null) return err({ why: 'no-run' })
@@ -216,7 +217,7 @@ export class WorkerHost {
       case 'catch-up':
         return this.catchUp(run, message.to)
       case 'seek':
-        return this.seek(run, message.to)
+        return this.seekInSlices(run, message.to)
       case 'pick-request':
         run.pick(message.span)
         return this.postReset('seek')
@@ -277,6 +278,12 @@ export class WorkerHost {
     yield* advanceInSlices(run, to, to.at, branches === undefined ? guard : undefined)
     run.isStory = story !== undefined || findTakeOver(recording) !== null
     return ok(run)
+  }
+
+  private *seekInSlices(run: SeekableRun, target: SeekTarget): SlicedWork<WorkerResult<'seek'>> {
+    if (target.kind === 'pos' && run.live === null && !run.isTooLate(target.pos))
+      yield* extendReachInSlices(run, run.clamp(target.pos).at)
+    return this.seek(run, target)
   }
 
   private seek(run: SeekableRun, target: SeekTarget): WorkerResult<'seek'> {

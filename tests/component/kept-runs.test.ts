@@ -369,3 +369,46 @@ test('the playground comes back after the editor’s preview, and after Edit as 
   await clickButton(page, 'Close')
   expect(readRun(page)).toEqual(own)
 })
+
+test('work after a canceled reload does not overwrite the run that was loading', async () => {
+  const page = await openCrashedRun('n3')
+  await page.call((api) => api.seek('2m'))
+  await page.runFor(1000)
+  const [key = ''] = listStoredRuns(page.localStorage)
+  const release = page.holdWorker('request')
+  await page.reload()
+  await clickButton(page, 'Cancel')
+  await release()
+  await page.call((api) => api.load({ script: 'crash n1' }))
+  expect(readInputs(page)).toMatchObject([{ kind: 'crash', member: 'n1' }])
+  expect(page.localStorage.getItem(key)).toContain('"member":"n3"')
+})
+
+test('a seek far ahead shows its progress, and the run plays on from where it was if that is canceled', async () => {
+  const [page, other] = [await openCrashedRun('n3'), await openCrashedRun('n3')]
+  const release = page.holdWorker('request')
+  const seeking = page.api.seek('30m').catch((error: Error) => error.message)
+  await page.runFor(100)
+  expect(page.getByRole('progressbar', { name: 'Simulating the run…' })).toBeVisible()
+  await clickButton(page, 'Cancel')
+  await release()
+  expect(await seeking).toContain('canceled')
+  for (const each of [page, other]) {
+    await each.call((api) => api.play())
+    await each.runFor(5000)
+  }
+  expect(readRun(page).hash).toBe(readRun(other).hash)
+})
+
+test('the return to a long run shows its progress, and cannot be canceled', async () => {
+  const first = await openCrashedRun('n3')
+  await first.call((api) => api.seek('2m'))
+  await first.runFor(1000)
+  const page = await openTab(first)
+  const release = page.holdWorker('request')
+  await clickButton(page, BACK)
+  expect(page.getByRole('progressbar', { name: 'Simulating the run…' })).toBeVisible()
+  expect(page.queryByRole('button', { name: 'Cancel' })).toBeNull()
+  await release()
+  expect(listDown(page)).toEqual(['n3'])
+})

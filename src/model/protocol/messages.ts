@@ -113,8 +113,8 @@ export interface RunCommands {
       story?: 'staged' | 'taken-over'
       /** The ID under which `park` may have kept this run. Otherwise it is replayed. */
       parkedAs?: string
-      /** Whether a long replay reports its progress, and so can be canceled. */
-      isCancelable?: boolean
+      /** Whether a long replay reports its progress, and whether the reader may then cancel it. A story's steps do neither. */
+      progress?: 'shown' | 'cancelable'
     }
     response: Pos
   }
@@ -265,6 +265,7 @@ export interface RequestProgress {
   readonly request: keyof WorkerRequests
   /** The estimated fraction of its work that is done. */
   readonly done: number
+  readonly isCancelable: boolean
 }
 
 /** An exception in the worker, which sends nothing more after it. */

@@ -185,7 +185,13 @@ async function load(session: Session, source: LoadSource, lines: ClientLine[]): 
   if (!header.ok) throw new Error(`The script is invalid: ${header.error}.`)
   const { config } = header.value
   const plainRun = { version: RECORDING_VERSION, seed: header.value.seed ?? seed ?? 1, config, inputs: [] }
-  const outcome = await session.dispatch({ type: 'load', recording: recording ?? plainRun, at: null, script })
+  const outcome = await session.dispatch({
+    type: 'load',
+    recording: recording ?? plainRun,
+    at: null,
+    script,
+    options: { progress: 'cancelable' },
+  })
   throwIfRefused(session, outcome)
   lines.length = 0
   for (const { line, stdout, stderr, exit } of outcome.scriptLines ?? [])

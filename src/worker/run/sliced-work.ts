@@ -25,6 +25,29 @@ export function* advanceInSlices(
   }
 }
 
+/** The steps per slice when every slice must also return to where the run was. */
+const EXCURSION_STEPS = 5 * SLICE_STEPS
+
+/**
+ * Simulates a displayed run as far as `end`, or until its memory is full. Between slices the run is back where it was, so that
+ * its frames go on from there if the work is dropped.
+ */
+export function* extendReachInSlices(run: SeekableRun, end: SimMicros): SlicedWork<void> {
+  const start = run.reach.at
+  let at = start
+  const hasMore = (): boolean => at + STRIDE < end && run.memoryFullAt === null
+  while (hasMore()) {
+    const here = run.sim.pos
+    run.moveTo(run.reach)
+    const lastStep = run.sim.steps + EXCURSION_STEPS
+    for (at = Math.max(at, run.reach.at); hasMore() && run.sim.steps < lastStep; at += STRIDE)
+      run.advance(posAtEndOfInstant(at + STRIDE))
+    if (!hasMore()) return
+    run.moveTo(here)
+    yield (at - start) / (end - start)
+  }
+}
+
 /** Makes some work the part of a larger one that lies between two fractions. */
 export function* scaleProgress<T>(work: SlicedWork<T>, from: number, to: number): SlicedWork<T> {
   for (;;) {

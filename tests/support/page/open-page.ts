@@ -166,7 +166,7 @@ class Tab {
     throw new Error(`Still false after ${LIMIT_MS / 1000} s of the page's time: ${String(check)}`)
   }
 
-  /** Makes the worker slow: holds its answers, or a long request after its first slice, until the returned function is called. */
+  /** Makes the worker slow: holds its answers, or a long request after its first slice, until the returned function is called, even across a reload. */
   holdWorker(channel: 'to-page' | 'request' = 'to-page'): () => Promise<void> {
     const deliveries: (() => void)[] = []
     this.held = { channel, deliveries }
@@ -185,7 +185,6 @@ class Tab {
     for (const { worker } of this.workers.splice(0)) worker.terminate()
     const closed = this.closeWindow()
     this.clock.reset()
-    this.held = null
     await closed
     if (this.errors.length > 0) throw this.errors.shift()
   }

@@ -73,11 +73,11 @@ export function Notices({ children }: { readonly children?: ReactNode }) {
   )
 }
 
-/** Says what the worker is busy with and how far it has come, and offers to cancel that. */
+/** Says what the worker is busy with and how far it has come, and offers to cancel that if it can. */
 function WorkProgress() {
   const t = useT()
   const session = useSession()
-  const { request, done } = useApp(({ progress }) => progress) ?? {}
+  const { request, done, isCancelable } = useApp(({ progress }) => progress) ?? {}
   const text = t(
     request === 'what-if'
       ? 'whatIf.pending'
@@ -86,14 +86,16 @@ function WorkProgress() {
         : 'shell.simulating',
   )
   return (
-    <p className={styles.notice}>
+    <p className={`${styles.notice} ${styles.working}`}>
       <span>
         {text}
         <progress aria-label={text} value={done} />
       </span>
-      <button type="button" className={kit.button} onClick={() => session.cancelRequest()}>
-        {t('shell.cancel')}
-      </button>
+      {isCancelable === true && (
+        <button type="button" className={kit.button} onClick={() => session.cancelRequest()}>
+          {t('shell.cancel')}
+        </button>
+      )}
     </p>
   )
 }

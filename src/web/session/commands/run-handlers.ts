@@ -155,7 +155,11 @@ export function createRunHandlers(parts: SessionParts, first: FirstRun, tour: St
       await run.open(
         died ?? shown.recording ?? first.recording,
         shown.recording === null ? first.at : frames.currentPos(),
-        { undo: shown.userActions, ...(isUnchanged && hasActions(shown) && { branches: shown.branches }) },
+        {
+          undo: shown.userActions,
+          progress: 'shown',
+          ...(isUnchanged && hasActions(shown) && { branches: shown.branches }),
+        },
       )
       if (store.getState().status.kind === 'ready') modes.send({ type: 'RESTART' })
     },

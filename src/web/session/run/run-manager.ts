@@ -26,7 +26,7 @@ import { changeView } from '../store/change-view.ts'
 
 export type LoadRecordingOptions = Pick<
   WorkerRequest<'load'>,
-  'undo' | 'branches' | 'playedTo' | 'stopsAtEnd' | 'story' | 'parkedAs' | 'isCancelable'
+  'undo' | 'branches' | 'playedTo' | 'stopsAtEnd' | 'story' | 'parkedAs' | 'progress'
 >
 
 /** The requests that a live run's source applies at its own present, whatever their position says. */

@@ -69,7 +69,7 @@ function takeStep(
         story.send({ type: 'TAKE_OVER', at: null })
       }
       return openRun(keeper, keeper.findForUrl(to, runId), {
-        isCancelable: to.route.page !== 'story',
+        progress: to.route.page === 'story' ? 'shown' : 'cancelable',
         ...(step.overStory && { story: 'staged' }),
       })
     case 'settle':
@@ -93,7 +93,8 @@ async function openRun(
   run: IdentifiedRun,
   options: LoadRecordingOptions,
 ): Promise<boolean> {
-  if (!isKeptRunPrivate(run.value)) return (await keeper.open(run, options)) || options.isCancelable !== true
+  if (!isKeptRunPrivate(run.value))
+    return (await keeper.open(run, options)) || options.progress !== 'cancelable'
   await keeper.resume(run)
   await keeper.restoreView(run)
   return false

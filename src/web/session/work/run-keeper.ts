@@ -62,7 +62,7 @@ export class RunKeeper {
     this.beginLoading(first)
     await this.parts.run.open(recording, at && { ...at, at: instantOf(at.at) }, {
       ...toLoadOptions(first),
-      isCancelable: true,
+      progress: 'cancelable',
     })
     if (this.loading === first) this.finishLoading(first)
   }
@@ -302,6 +302,7 @@ function toLoadOptions({ id, value }: IdentifiedRun): LoadRecordingOptions {
     undo: userActions,
     playedTo: seenTo,
     parkedAs: id,
+    progress: 'shown',
     ...(hasActions(value) && { branches }),
   }
 }
