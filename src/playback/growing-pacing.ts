@@ -47,7 +47,7 @@ function findLogChange(a: ActivityLog, b: ActivityLog): SimMicros {
 function isSameStyle(a: PacingOptions, b: PacingOptions): boolean {
   const isSameView = a.opened?.kind === b.opened?.kind && a.opened?.member === b.opened?.member
   const hasSameCues = a.replayed === b.replayed && a.narrated === b.narrated
-  return isSameView && hasSameCues && a.hasHolds === b.hasHolds && a.scale === b.scale
+  return isSameView && hasSameCues && a.hasHolds === b.hasHolds && a.cueTimeFactor === b.cueTimeFactor
 }
 
 /** Returns the time of the first item that only one of two lists has, or Infinity if there is none. */

@@ -16,9 +16,9 @@ function playheadAtHold(): Playhead {
   return head
 }
 
-test('the phase is the share of the hold that has been played, at any tempo', () => {
+test('the phase is the share of the hold that has been played, at any speed factor', () => {
   const head = playheadAtHold()
-  head.setTempo(2)
+  head.setSpeedFactor(2)
   head.advance(250, 'auto', Infinity)
   expect(instantOf(head.exact())).toBe(AT)
   expect(phaseOf(head.exact())).toBeCloseTo(0.25)

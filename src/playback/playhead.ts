@@ -9,17 +9,17 @@ import type { PacingReason } from './speed/target-speed.ts'
 /** Simulated seconds per real second, or automatic pacing. */
 export type PlaybackSpeed = 'auto' | number
 
-export interface PlaybackPace {
+export interface CurrentSpeed {
   /** Simulated seconds per real second. */
   readonly speed: number
-  readonly reason: PlaybackPaceReason
+  readonly reason: SpeedReason
 }
 
 /** The reason for the speed. `event-hold` is a hold at a milestone, and `user-hold` a pause while the user reads or points. */
-type PlaybackPaceReason = PacingReason | 'user-hold' | 'fixed' | 'paused'
+type SpeedReason = PacingReason | 'user-hold' | 'fixed' | 'paused'
 
 /** The range of the factor that the − and + playback controls apply to automatic pacing. */
-const [MIN_TEMPO, MAX_TEMPO] = [0.25, 4]
+const [MIN_FACTOR, MAX_FACTOR] = [0.25, 4]
 
 /** The minimum progress in simulated microseconds per ms of playback, which is far slower than the longest hold. */
 const MIN_PROGRESS = 1e-5
@@ -32,13 +32,13 @@ export class Playhead {
   private seq = 0
   private readonly pacing = new GrowingPacing()
   private rested: SimMicros | null = null
-  private userTempo = 1
-  /** A temporary factor on the automatic pace, to reach an awaited position sooner. */
-  boost = 1
+  private userFactor = 1
+  /** A temporary factor on the automatic speed, to reach an awaited position sooner. */
+  temporaryFactor = 1
 
-  /** The combined factor on the automatic pace. */
-  get tempo(): number {
-    return this.userTempo * this.boost
+  /** The combined factor on the automatic speed. */
+  get speedFactor(): number {
+    return this.userFactor * this.temporaryFactor
   }
 
   /** See `PlayheadClock.restedAt`. */
@@ -46,9 +46,9 @@ export class Playhead {
     return this.rested
   }
 
-  /** Sets the user's factor on the automatic pace, clamped to between 0.25 and 4. */
-  setTempo(factor: number): void {
-    this.userTempo = Math.min(MAX_TEMPO, Math.max(MIN_TEMPO, factor))
+  /** Sets the user's factor on the automatic speed, clamped to between 0.25 and 4. */
+  setSpeedFactor(factor: number): void {
+    this.userFactor = Math.min(MAX_FACTOR, Math.max(MIN_FACTOR, factor))
   }
 
   micros(): SimMicros {
@@ -93,19 +93,19 @@ export class Playhead {
   advance(ms: number, speed: PlaybackSpeed, limit: PlayheadTime): void {
     if (this.at === this.rested && this.at < limit && this.pacing.options.hasHolds)
       this.setTime(Math.min(atLastPhase(this.at), limit))
-    const next = speed === 'auto' ? this.pacedTimeAfter(ms * this.tempo) : this.at + ms * 1000 * speed
+    const next = speed === 'auto' ? this.pacedTimeAfter(ms * this.speedFactor) : this.at + ms * 1000 * speed
     const to = Math.min(next, limit)
     if (to <= this.at) return
     this.setTime(to)
     this.pacing.markPlayed(to)
   }
 
-  /** Returns the current pace. During a hold, its speed is the one at which playback will continue. */
-  pace(speed: PlaybackSpeed): PlaybackPace {
+  /** Returns the current speed. During a hold, that is the one at which playback will continue. */
+  currentSpeed(speed: PlaybackSpeed): CurrentSpeed {
     if (speed !== 'auto') return { speed, reason: 'fixed' }
     const now = this.pacing.current.speedAt(this.micros())
     const moving = now.reason === 'event-hold' ? this.pacing.current.speedAt(afterHold(this.micros())) : now
-    return { speed: moving.speed * this.tempo, reason: now.reason }
+    return { speed: moving.speed * this.speedFactor, reason: now.reason }
   }
 
   /** Updates the automatic pacing. Cheap if nothing has changed. */
@@ -137,7 +137,7 @@ export interface PlayheadClock {
   /** Whether playback is running and not held. */
   readonly isAdvancing: boolean
   readonly speed: PlaybackSpeed
-  readonly tempo: number
+  readonly speedFactor: number
   /** End of the simulated time or of the step that is playing, which the playhead does not pass. */
   readonly limit: PlayheadTime
   readonly hasHolds: boolean

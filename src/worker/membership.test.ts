@@ -125,8 +125,8 @@ it('a removed member is no longer a voter, whether or not it is running', () => 
   expect(new Set(gone.map(({ status }) => status))).toEqual(new Set(['running', 'down']))
 })
 
-it('the event log has the server log lines in order', () => {
-  const { eventLog } = frames
-  expect(eventLog.map(({ id }) => id)).toEqual(eventLog.map(({ id }) => id).sort((a, b) => a - b))
-  expect(eventLog.some(({ text }) => / became leader at term 2$/.test(text))).toBe(true)
+it('the page gets the server log lines in order', () => {
+  const { serverLogLines } = frames
+  expect(serverLogLines.map(({ id }) => id)).toEqual(serverLogLines.map(({ id }) => id).sort((a, b) => a - b))
+  expect(serverLogLines.some(({ text }) => / became leader at term 2$/.test(text))).toBe(true)
 })

@@ -5,7 +5,7 @@ import { Storage } from 'happy-dom'
 import { expect, test } from 'vitest'
 
 import type { ShowView } from '../../src/embed/api.d.ts'
-import { RUNS } from '../../src/web/session/work/kept-run.ts'
+import { RUNS } from '../../src/web/session/kept/kept-run.ts'
 import { openPage, PHONE, type Page } from '../support/page/open-page.ts'
 import {
   advanceTime,

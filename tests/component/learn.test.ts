@@ -2,7 +2,7 @@
 import { within } from '@testing-library/dom'
 import { expect, test } from 'vitest'
 
-import { migrateProgress } from '../../src/migrations/stored-work.ts'
+import { migrateProgress } from '../../src/migrations/kept-items.ts'
 import { readGuide } from '../../src/node/read-guide.ts'
 import { listLessons } from '../../src/story/guide/guide.ts'
 import { openPage, type Page } from '../support/page/open-page.ts'

@@ -14,7 +14,7 @@ const ALLOWED = {
   'layouts/EmbedScreen.tsx': 'lays out the parts that the author chose',
   'session/capabilities.ts': 'answers for all others',
   'session/embed/embed-player.ts': 'starts a figure over',
-  'session/story/compile-story.ts': 'cuts a story to the figure’s clip and pace',
+  'session/story/compile-story.ts': 'cuts a story to the figure’s clip and speed',
   'session/story/story-actor.ts': 'hands those settings to the compiler and the loader',
   'session/url/format-url.ts': 'writes the settings',
   'session/url/parse-url.ts': 'reads the settings',

@@ -1,4 +1,4 @@
-/** Samples the first visit's poster from the playground's opening. Accept a change of the drawing or the pace with `-u`. */
+/** Samples the first visit's poster from the playground's opening. Accept a change of the drawing or the pacing with `-u`. */
 import { range } from 'd3'
 import { expect, test } from 'vitest'
 

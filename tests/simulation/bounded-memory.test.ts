@@ -32,11 +32,11 @@ test('the trace that a run holds stops growing', () => {
 test('seeking, querying, acting and undoing give the same results after eviction', () => {
   const results = [SMALL, { ...RUN_LIMITS, events: Infinity }].map((limits) => {
     const { send, move, seek } = startWorker(limits)
-    const shown = ({ hash, world, flights, eventLog, activities }: RunResetMessage) => ({
+    const shown = ({ hash, world, flights, serverLogLines, activities }: RunResetMessage) => ({
       hash,
       world,
       flights,
-      eventLog,
+      serverLogLines,
       activities,
     })
     const queries: readonly PanelQuery[] = [

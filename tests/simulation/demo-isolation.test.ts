@@ -23,11 +23,11 @@ const crash = (member: string) => ({ kind: 'crash', member }) as const
 function observeScreen() {
   const { session } = driver
   const { route, view, run } = state()
-  const { at, speed, tempo } = session.clock()
+  const { at, speed, speedFactor } = session.clock()
   return {
     run: { recording: session.recording(), hash: session.traceHash(), at },
     history: [run.userActions, run.undoable, run.redoable],
-    playback: [speed, tempo, session.modes.getSnapshot().value.playback],
+    playback: [speed, speedFactor, session.modes.getSnapshot().value.playback],
     route,
     view,
   }
@@ -191,7 +191,7 @@ describe.each([
     const past = session.recording().inputs.filter(({ pos }) => pos.at <= session.playhead())
     await crashN1()
     await session.settled()
-    expect([session.story.getSnapshot().phase, state().route, session.clock().tempo]).toEqual([
+    expect([session.story.getSnapshot().phase, state().route, session.clock().speedFactor]).toEqual([
       'closed',
       PLAYGROUND_ROUTE,
       1,

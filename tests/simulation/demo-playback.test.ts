@@ -141,7 +141,7 @@ describe('navigation', () => {
     await driver.playUntil(driver.hasEnded)
     session.play()
     await driver.playFor(FRAME_MS)
-    expect([demoId(), isPlaying(), session.clock().tempo]).toEqual([null, true, 1])
+    expect([demoId(), isPlaying(), session.clock().speedFactor]).toEqual([null, true, 1])
   })
 
   test('a pause during a fast-forward keeps the demo', async () => {

@@ -13,7 +13,7 @@ import { fuzzSeeds } from '../support/seeds.ts'
 /** Checks that older actions do not bury the newest (docs/pacing.md). `TEST_SCALE=15` plays 300 sequences. */
 
 const MAX_DELAY_SECONDS = 2
-/** The tempo table's aim for a request that times out. */
+/** The watching-time table's aim for a request that times out. */
 const TIMEOUT_SECONDS = 8
 
 test('after impatient play, the last action shows its outcome about as soon as on a fresh page', async () => {

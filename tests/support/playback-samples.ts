@@ -80,7 +80,7 @@ export function* samplePlayback(
   const head = new Playhead()
   head.jump(reset.pos)
   const actions = new ActionList(userActions)
-  head.updatePacing(run.listActivities(), { opened, actions, hasHolds: speed === 'auto', scale: 1 })
+  head.updatePacing(run.listActivities(), { opened, actions, hasHolds: speed === 'auto', cueTimeFactor: 1 })
   const viewMs = (at: number): number => head.viewMs(at)
   for (; head.exact() < to; head.advance(stepMs, speed, to)) {
     state = applyPlayheadPos(state, head.pos())

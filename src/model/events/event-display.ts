@@ -2,10 +2,10 @@ import { getTraceEventSpec, type ExplainableEventKind } from './event-specs.ts'
 import type { TraceEvent, TraceEventOf } from './trace.ts'
 import { isRemoteTraffic } from '../input/remote-traffic.ts'
 
-/** Returns whether an event appears in the event log. */
-export function isInEventLog(event: TraceEvent): boolean {
-  const { isListed } = getTraceEventSpec(event)
-  return isListed === undefined || isListed(event)
+/** Returns whether an event is notable: a step by event stops at it, and the page keeps it among the recent events. */
+export function isNotableEvent(event: TraceEvent): boolean {
+  const { isNotable } = getTraceEventSpec(event)
+  return isNotable === undefined || isNotable(event)
 }
 
 /** Returns whether an event has a why-card, which `explainEvent` builds. */
@@ -35,7 +35,7 @@ export const PLAYBACK_STEP_UNITS = ['caption', 'event', 'message'] as const
 export type PlaybackStepUnit = (typeof PLAYBACK_STEP_UNITS)[number]
 
 /** The events that end a step of each unit. A step by caption ends at a milestone instead. */
-export const STEP_EVENTS = { event: isInEventLog, message: isNetworkMessageEvent }
+export const STEP_EVENTS = { event: isNotableEvent, message: isNetworkMessageEvent }
 
 /** Returns whether an event is an input other than a remote client's traffic. */
 export function isUserAction(event: TraceEvent): event is TraceEventOf<'input'> {

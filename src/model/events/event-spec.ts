@@ -28,8 +28,8 @@ interface BaseEventSpec<E> {
    * allowed.
    */
   readonly hashed: readonly Exclude<keyof E, 'kind'>[] | null
-  /** Whether the event appears in the event log. Defaults to always. */
-  readonly isListed?: (event: E) => boolean
+  /** Whether the event is notable (see `isNotableEvent`). Defaults to always. */
+  readonly isNotable?: (event: E) => boolean
 }
 
 /** Marks an event as having a why-card, which `explain/explain.ts` builds. */

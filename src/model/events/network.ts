@@ -45,7 +45,7 @@ export type NetworkEvent =
       readonly isRejection?: true
     } & IgnoreReason)
 
-/** Filters heartbeats out of the event log, which they would flood. */
+/** Heartbeats are not notable, because they would flood the recent events. */
 const isNotHeartbeat = ({ type }: { readonly type: FlightMessageType }): boolean =>
   type !== 'MsgHeartbeat' && type !== 'MsgHeartbeatResp'
 
@@ -88,19 +88,19 @@ export const NETWORK_EVENT_SPECS = {
       'diesAt',
     ],
     display: 'drawn',
-    isListed: isNotHeartbeat,
+    isNotable: isNotHeartbeat,
   },
-  received: { hashed: ['msg'], display: 'drawn', isListed: isNotHeartbeat },
+  received: { hashed: ['msg'], display: 'drawn', isNotable: isNotHeartbeat },
   dropped: {
     hashed: ['msg'],
     display: 'captioned',
-    isListed: isNotHeartbeat,
+    isNotable: isNotHeartbeat,
   },
   'message-ignored': {
     hashed: null,
     display: 'captioned',
     // Every write ends with acknowledgments that say nothing new.
-    isListed: (event) => isNotHeartbeat(event) && event.why !== 'old-ack',
+    isNotable: (event) => isNotHeartbeat(event) && event.why !== 'old-ack',
     why: { when: isInvalidVote, scene: null },
   },
 } satisfies TraceEventSpecTable<NetworkEvent>

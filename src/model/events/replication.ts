@@ -126,7 +126,7 @@ export const REPLICATION_EVENT_SPECS = {
   progress: {
     hashed: null,
     display: 'captioned',
-    isListed: changesState,
+    isNotable: changesState,
     why: {
       when: changesState,
       scene: ({ state }) => (state === 'StateSnapshot' ? 'snapshot-transfer' : 'figure-7'),

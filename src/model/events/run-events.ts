@@ -39,10 +39,10 @@ export const RUN_EVENT_SPECS = {
   input: {
     hashed: null,
     display: 'captioned',
-    isListed: ({ input }) => !isRemoteTraffic(input),
+    isNotable: ({ input }) => !isRemoteTraffic(input),
     why: { when: ({ input }) => input.kind === 'transfer', scene: 'leadership-transfer' },
   },
-  'log-line': { hashed: null, display: 'drawn', isListed: () => false },
+  'log-line': { hashed: null, display: 'drawn', isNotable: () => false },
   violation: { hashed: null, display: 'captioned' },
 } satisfies TraceEventSpecTable<RunLevelEvent>
 

@@ -66,7 +66,7 @@ export type StorageDetailEvent =
       readonly revision: number
     }
 
-const DETAIL = { hashed: null, display: 'drawn', isListed: () => false } as const
+const DETAIL = { hashed: null, display: 'drawn', isNotable: () => false } as const
 
 export const STORAGE_DETAIL_EVENT_SPECS = {
   'memory-lost': DETAIL,

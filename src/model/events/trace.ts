@@ -12,7 +12,7 @@ import type { NetworkEvent } from './network.ts'
 import type { ProcessLifecycleEvent } from './processes.ts'
 
 /**
- * One event in a run's trace. The event log, captions, why-cards, animation, checkers and the trace hash all consume
+ * One event in a run's trace. Captions, why-cards, animation, checkers and the trace hash all consume
  * these.
  */
 export type TraceEvent = TraceEventHeader & TraceEventData

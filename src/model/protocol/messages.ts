@@ -5,7 +5,8 @@ import type { RecordedInput, Recording, TypedTerminalLine } from '../recording/r
 import type { UserError } from '../errors/user-error.ts'
 import type { PlaybackStepUnit } from '../events/event-display.ts'
 import type { TraceEvent } from '../events/trace.ts'
-import type { EventLogEntry, TimelineMarker } from '../frames/event-log.ts'
+import type { ServerLogLine } from '../frames/server-log.ts'
+import type { TimelineMarker } from '../frames/timeline-marker.ts'
 import type { LineForecast, WorkerQueries } from './queries.ts'
 import type { PlanGoal, PlanOutcome } from '../steps/plan.ts'
 import type {
@@ -280,7 +281,7 @@ export interface WorkerCrash {
 export interface RunResetMessage {
   readonly kind: 'reset'
   readonly epoch: number
-  /** Why the reset was sent. The page uses this to update its event log and undo notice. */
+  /** Why the reset was sent. The page uses this to update its recent events and undo notice. */
   readonly reason: 'load' | 'seek' | 'act' | 'undo' | 'redo'
   /**
    * For a live run, this has only the user actions, so it does not replay. To save such a run, the page puts together
@@ -315,11 +316,11 @@ export interface RunResetMessage {
   /** Messages in flight at `pos`, plus those that ended within the last simulated second. */
   readonly flights: readonly Flight[]
   readonly entries: readonly EntryView[]
-  /** The last 200 event log entries up to `pos` (no server log lines or heartbeats), oldest first. */
+  /** The last 200 notable events up to `pos` (no server log lines or heartbeats), oldest first. */
   readonly recent: readonly TraceEvent[]
   readonly markers: readonly TimelineMarker[]
   /** The most recent server log lines up to `pos`. */
-  readonly eventLog: readonly EventLogEntry[]
+  readonly serverLogLines: readonly ServerLogLine[]
   /** The milestones and pulses of the run, as far as it has ever been simulated. */
   readonly activities: ActivityLog
   /** The opened member's recent storage steps up to `pos`, oldest first. Empty if no member is open. */
@@ -335,7 +336,7 @@ export interface SimFrameBatch {
   readonly flights: readonly Flight[]
   readonly entries: readonly EntryView[]
   readonly markers: readonly TimelineMarker[]
-  readonly eventLog: readonly EventLogEntry[]
+  readonly serverLogLines: readonly ServerLogLine[]
   /** The milestones and pulses that follow those that the page has. */
   readonly activities: ActivityLog
   readonly storage: readonly StorageStep[]

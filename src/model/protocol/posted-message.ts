@@ -58,13 +58,13 @@ function splitReset({
   undoPoints,
   entries,
   markers,
-  eventLog,
+  serverLogLines,
   ...rest
 }: RunResetMessage) {
   const { inputs, ...setup } = recording
   const { milestones, pulses, tallies = [] } = activities
   return {
-    lists: { inputs, milestones, pulses, tallies, undoPoints, entries, markers, eventLog },
+    lists: { inputs, milestones, pulses, tallies, undoPoints, entries, markers, serverLogLines },
     setup,
     rest,
   }

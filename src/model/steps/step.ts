@@ -20,11 +20,11 @@ export interface PlannedStep extends StepSpan {
   readonly view: CloseUpView | null
 }
 
-/** A part of a step that plays at a constant multiple of the automatic pace (docs/pacing.md). */
+/** A part of a step that plays at a constant multiple of the automatic speed (docs/pacing.md). */
 export interface Beat {
   /** The end. A beat starts where the previous one ends. */
   readonly until: PlayheadTime
-  /** The range of real milliseconds that the beat may take. Within it, the pace is left as it is. */
+  /** The range of real milliseconds that the beat may take. Within it, the speed is left as it is. */
   readonly minMs: number
   readonly maxMs: number
 }

@@ -51,16 +51,19 @@ test('each simulated microsecond advances playback time', () => {
   }
 })
 
-test.each([1, 0.4])('at a scale of %f, a cue lasts as long as its row says, and little longer', (scale) => {
-  const pacing = buildPlaybackPacing(BUSY, { scale })
-  expect(pacing.cues).toHaveLength(BUSY.milestones.length)
-  for (const { milestone, from, to } of pacing.cues) {
-    const { hold, motion } = { hold: 0, motion: 0, ...MILESTONES[milestone.name] }
-    const extra = (pacing.viewMs(to) - pacing.viewMs(from)) / 1000 - scale * (hold + motion)
-    expect(extra, milestone.name).toBeGreaterThan(-0.01)
-    expect(extra, milestone.name).toBeLessThan(0.5)
-  }
-})
+test.each([1, 0.4])(
+  'at a factor of %f, a cue lasts as long as its row says, and little longer',
+  (cueTimeFactor) => {
+    const pacing = buildPlaybackPacing(BUSY, { cueTimeFactor })
+    expect(pacing.cues).toHaveLength(BUSY.milestones.length)
+    for (const { milestone, from, to } of pacing.cues) {
+      const { hold, motion } = { hold: 0, motion: 0, ...MILESTONES[milestone.name] }
+      const extra = (pacing.viewMs(to) - pacing.viewMs(from)) / 1000 - cueTimeFactor * (hold + motion)
+      expect(extra, milestone.name).toBeGreaterThan(-0.01)
+      expect(extra, milestone.name).toBeLessThan(0.5)
+    }
+  },
+)
 
 test('idle speed is 0.1 with a leader, and 0.7 without one', () => {
   const pacing = buildPlaybackPacing(logOf([], [{ kind: 'led', at: 10 * SECOND, seq: 1 }]))

@@ -40,14 +40,14 @@ export interface PacingOptions extends ScheduleOptions {
   /** Whether playback holds at decisions, and slows down for each heartbeat. */
   readonly hasHolds: boolean
   /** The factor on the length of every cue, except a motion inside a member. */
-  readonly scale: number
+  readonly cueTimeFactor: number
 }
 
 export const FREE_PLAY_PACING: PacingOptions = {
   opened: null,
   actions: new ActionList([]),
   hasHolds: true,
-  scale: 1,
+  cueTimeFactor: 1,
 }
 
 /** A shorter hold would look like a dropped frame, so it is left out. */
@@ -73,10 +73,12 @@ export function buildPlaybackPacing(
   final = NOTHING_FINAL,
 ): PlaybackPacing {
   const options = { ...FREE_PLAY_PACING, ...given }
-  const { hasHolds, scale } = options
+  const { hasHolds, cueTimeFactor } = options
   const { cues: full, waits } = buildSchedule(log, options, final)
   const cues = full.map((cue) =>
-    cue.rank === 'motion' ? cue : { ...cue, holdMs: scale * cue.holdMs, motionMs: scale * cue.motionMs },
+    cue.rank === 'motion'
+      ? cue
+      : { ...cue, holdMs: cueTimeFactor * cue.holdMs, motionMs: cueTimeFactor * cue.motionMs },
   )
   const pulses = hasHolds ? log.pulses : log.pulses.filter(({ kind }) => kind !== 'heartbeat')
   const curve = smoothPlaybackSpeeds(listTargetSpeeds(cues, waits, pulses, final.until), final.speed)

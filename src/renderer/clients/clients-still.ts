@@ -2,7 +2,7 @@
 import { sort } from 'd3'
 
 import type { Lang } from '../../base/lang.ts'
-import type { TimelineMarker } from '../../model/frames/event-log.ts'
+import type { TimelineMarker } from '../../model/frames/timeline-marker.ts'
 import type { ClientHistory, ClientOperation } from '../../model/panels/clients.ts'
 import type { TimeStretch } from '../../model/panels/sequence.ts'
 import type { SimMicros } from '../../model/position.ts'

@@ -1,5 +1,5 @@
 import type { RaftRole } from '../../model/raft-state.ts'
-import type { TimelineMarker } from '../../model/frames/event-log.ts'
+import type { TimelineMarker } from '../../model/frames/timeline-marker.ts'
 import type { Name } from '../../model/name.ts'
 import type { SimMicros } from '../../model/position.ts'
 

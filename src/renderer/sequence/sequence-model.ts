@@ -1,7 +1,7 @@
 import { createNameShortener, type NameShortener } from '../../model/frames/short-names.ts'
 import type { Name } from '../../model/name.ts'
 import type { SequenceData } from '../../model/panels/sequence.ts'
-import type { TimelineMarker } from '../../model/frames/event-log.ts'
+import type { TimelineMarker } from '../../model/frames/timeline-marker.ts'
 import { flightEnd, type Flight } from '../../model/frames/world.ts'
 import {
   buildPartitionSpans,

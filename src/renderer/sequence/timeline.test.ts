@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 
-import type { TimelineMarker } from '../../model/frames/event-log.ts'
+import type { TimelineMarker } from '../../model/frames/timeline-marker.ts'
 import type { Flight } from '../../model/frames/world.ts'
 import {
   timelineOverviewLengthMs,

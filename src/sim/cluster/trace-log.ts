@@ -1,6 +1,6 @@
 import { defined } from '../../base/assert.ts'
 import type { TraceEvent } from '../../model/events/trace.ts'
-import { belongsInEventLog, trimEventLog, type EventLogEntry } from '../../model/frames/event-log.ts'
+import { isServerLogLine, trimServerLog, type ServerLogLine } from '../../model/frames/server-log.ts'
 
 const CHUNK_SIZE = 1024
 
@@ -99,7 +99,7 @@ export class TraceLog {
 
 /**
  * Selects the evicted events that a trace keeps, by ID in ascending order: the `sent` event of each message that had not
- * ended, the event log, and the latest event of each topic. `archive` is the selection from before `chunks`.
+ * ended, the server log, and the latest event of each topic. `archive` is the selection from before `chunks`.
  */
 function archiveEvents(
   archive: ReadonlyMap<number, TraceEvent>,
@@ -107,18 +107,18 @@ function archiveEvents(
 ): ReadonlyMap<number, TraceEvent> {
   const inFlight = new Map<number, TraceEvent>()
   const latest = new Map<string, TraceEvent>()
-  const logged: EventLogEntry[] = []
+  const logged: ServerLogLine[] = []
   for (const events of [[...archive.values()], ...chunks])
     for (const event of events) {
       if (event.kind === 'sent') inFlight.set(event.id, event)
       else if (event.kind === 'received' || event.kind === 'dropped') inFlight.delete(event.sent)
-      else if (belongsInEventLog(event)) logged.push(event)
+      else if (isServerLogLine(event)) logged.push(event)
       else {
         const topic = topicOf(event)
         if (topic !== null) latest.set(topic, event)
       }
     }
-  const kept = [...inFlight.values(), ...trimEventLog(logged), ...latest.values()]
+  const kept = [...inFlight.values(), ...trimServerLog(logged), ...latest.values()]
   return new Map(kept.sort((a, b) => a.id - b.id).map((event) => [event.id, event]))
 }
 

@@ -12,7 +12,7 @@ import { RecordingPlayer } from '../cluster/player.ts'
 import type { Simulation } from '../cluster/simulation.ts'
 import { isObjectEvent } from '../../model/application.ts'
 
-/** The time before and after a notable event that plays at the normal pace. */
+/** The time before and after a notable event that plays at the normal speed. */
 const MARGIN_MICROS: SimMicros = 30_000
 const NOTABLE_EVENTS: ReadonlySet<string> = new Set(['crashed', 'started', 'campaign', 'rows-compacted'])
 

@@ -2,7 +2,7 @@ import type { TermAndIndex } from '../../model/raft-state.ts'
 import { assertNever } from '../../base/assert.ts'
 import type { PutAtMoment, RequestAtMoment } from '../../story/conditions/moment.ts'
 import { formatRequestAsEtcdctl } from '../../model/input/command-text.ts'
-import { isInEventLog } from '../../model/events/event-display.ts'
+import { isNotableEvent } from '../../model/events/event-display.ts'
 import type { TraceEvent, TraceEventKind, TraceEventOf } from '../../model/events/trace.ts'
 import type { Simulation } from '../cluster/simulation.ts'
 
@@ -75,7 +75,7 @@ export class TraceIndex {
   }
 
   private add(event: TraceEvent): void {
-    if (!isInEventLog(event)) return
+    if (!isNotableEvent(event)) return
     const list = this.kinds.get(event.kind)
     if (list === undefined) this.kinds.set(event.kind, [event])
     else list.push(event)

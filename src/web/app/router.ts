@@ -6,7 +6,7 @@ import { screenStateToUrlHash, urlHashToDestination, type UrlScreenState } from 
 import { viewToUrlFields } from '../session/url/format-url.ts'
 import type { UrlDestination } from '../session/url/url-destination.ts'
 import { isPlayingOrHidden, selectPlaybackMode } from '../session/modes/modes.ts'
-import { hasActions } from '../session/work/kept-run.ts'
+import { hasActions } from '../session/kept/kept-run.ts'
 import { pickUrlSettings } from '../session/url/url-keys.ts'
 
 /** Safari throws after 100 history updates in 10 seconds. Updates beyond this rate wait. */

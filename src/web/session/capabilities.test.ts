@@ -77,15 +77,15 @@ test.each<[string, Partial<UiViewState>, Situation, Partial<Capabilities>]>([
     'taken over, it is a playground',
     figure(),
     open('scene', 'takenOver'),
-    { figurePlayground: 'cluster', hasActionBar: true, pace: 'live' },
+    { figurePlayground: 'cluster', hasActionBar: true, pacing: 'live' },
   ],
   [
     'a figure’s exercise is a task',
     figure(),
     open('exercise', 'loading'),
-    { captionAuthor: 'task', pace: 'task' },
+    { captionAuthor: 'task', pacing: 'task' },
   ],
-  ['a shared moment plays as a recording', figure(), FREE_PLAY, { hasActionBar: false, pace: 'recording' }],
+  ['a shared moment plays as a recording', figure(), FREE_PLAY, { hasActionBar: false, pacing: 'recording' }],
   [
     'a figure’s playground keeps its view',
     { ...figure({ playground: 'wal' }), stage: createView('wal') },

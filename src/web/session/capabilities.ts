@@ -88,7 +88,7 @@ interface Narration {
   /** Whether to hide the aids that would give an answer away: in an exercise, in homework and at an open question. */
   readonly hidesHints: boolean
   /** How free play is paced. A `task` plays faster, and a `recording` hurries to its author's next action. */
-  readonly pace: 'live' | 'task' | 'recording'
+  readonly pacing: 'live' | 'task' | 'recording'
 }
 
 /** The part of the store that capabilities depend on. None of it changes during playback. */
@@ -194,7 +194,7 @@ function chooseNarration(
         ? mode
         : 'live',
     hidesHints: isTaskPage || mode === 'exercise' || isQuizAhead(story),
-    pace: isTask ? 'task' : isFigure && figurePlayground === null ? 'recording' : 'live',
+    pacing: isTask ? 'task' : isFigure && figurePlayground === null ? 'recording' : 'live',
   }
 }
 

@@ -94,14 +94,14 @@ test('a fixed speed is in simulated seconds per real second', async () => {
   expect(session.playhead() / 1_000_000).toBeCloseTo(0.5 * 0.98, 2)
 })
 
-test('an open form holds the playhead and reports the pace as held', async () => {
+test('an open form holds the playhead and reports the speed as held', async () => {
   const session = await started({ play: true, speed: 'auto' })
   await watch(session, 8)
   session.setFormOpen(true)
   const at = session.playhead()
   await watch(session, 20)
   expect(session.playhead()).toBe(at)
-  expect(session.store.getState().playback.pace.reason).toBe('user-hold')
+  expect(session.store.getState().playback.current.reason).toBe('user-hold')
   session.setFormOpen(false)
   await watch(session, 20)
   expect(session.playhead()).toBeGreaterThan(at)
@@ -113,7 +113,7 @@ test('playback resumes only after every hold is released', async () => {
   const at = session.playhead()
   await watch(session, 10)
   expect(session.playhead()).toBe(at)
-  expect(session.store.getState().playback.pace.reason).toBe('user-hold')
+  expect(session.store.getState().playback.current.reason).toBe('user-hold')
   one()
   await watch(session, 10)
   expect(session.playhead()).toBe(at)
@@ -379,7 +379,7 @@ function trackPromise<T>(promise: Promise<T>): { value: T | null } {
   return box
 }
 
-test('a watched line plays at normal pace and resolves when the playhead reaches its end', async () => {
+test('a watched line plays at normal speed and resolves when the playhead reaches its end', async () => {
   const session = await started({ speed: 'auto' })
   await session.runLine('wait until leader', false)
   const from = session.playhead()

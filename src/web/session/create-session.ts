@@ -39,8 +39,8 @@ import type { FirstRun, SessionParts } from './session-parts.ts'
 import { replayRow } from './steps/replay.ts'
 import { applyUrl } from './url/apply-url.ts'
 import type { UrlDestination } from './url/url-destination.ts'
-import { createKeptRun, identify } from './work/kept-run.ts'
-import { RunKeeper } from './work/run-keeper.ts'
+import { createKeptRun, identify } from './kept/kept-run.ts'
+import { RunKeeper } from './kept/run-keeper.ts'
 import { hasReachedClientsViolation } from './violation-view.ts'
 import { readCapabilities } from './capabilities.ts'
 
@@ -101,7 +101,7 @@ export function createSession(options: SessionOptions): Session {
   })
   const playing: FramePlayerDeps = {
     ...{ store, modes, playback, client, commands },
-    readPace: () => readCapabilities(parts).pace,
+    readPacing: () => readCapabilities(parts).pacing,
     readNarratedCues: () => selectTourCues(tourMethods.tour.getState()),
     onPlayed: (before, after) => {
       if (mainSession === undefined && hasReachedClientsViolation(before, after, readCapabilities(parts)))

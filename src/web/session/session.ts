@@ -16,7 +16,7 @@ import type { WorkerMethods } from './methods/worker-methods.ts'
 import type { EmbedPlayer } from './embed/embed-player.ts'
 import type { CommandActor } from './commands/command-machine.ts'
 import type { CommandMethods } from './commands/command-methods.ts'
-import type { RunKeeper } from './work/run-keeper.ts'
+import type { RunKeeper } from './kept/run-keeper.ts'
 import type { PageSpec } from './pages/pages.ts'
 
 /**

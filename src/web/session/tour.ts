@@ -101,7 +101,7 @@ export function selectTourPicture(tour: TourState, state: AppState): StageDetail
   return tour.isActive && !tour.isComplete ? selectCurrentPicture(state) : null
 }
 
-/** Returns the cues that the tour's captions need, or undefined if playback has its usual pace. */
+/** Returns the cues that the tour's captions need, or undefined if playback has its usual pacing. */
 export function selectTourCues(tour: TourState): NarratedCues | undefined {
   return tour.isActive && !tour.isComplete ? TOUR_CUES : undefined
 }

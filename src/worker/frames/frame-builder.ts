@@ -1,10 +1,10 @@
 import type { Simulation } from '../../sim/cluster/simulation.ts'
 import type { SimFrame, SimFrameBatch, ClientPatch, WorldPatch } from '../../model/protocol/messages.ts'
-import { belongsInEventLog, type EventLogEntry } from '../../model/frames/event-log.ts'
+import { isServerLogLine, type ServerLogLine } from '../../model/frames/server-log.ts'
 import type { EntryView, Flight, World, ClientView } from '../../model/frames/world.ts'
 import { comparePos, type Pos, type SimMicros } from '../../model/position.ts'
 import type { Name } from '../../model/name.ts'
-import { isInEventLog, isUserAction } from '../../model/events/event-display.ts'
+import { isNotableEvent, isUserAction } from '../../model/events/event-display.ts'
 import type { TraceEvent } from '../../model/events/trace.ts'
 import { violationsToTraceEvents } from '../run/run-analyzer.ts'
 import type { SeekableRun } from '../run/seekable-run.ts'
@@ -33,7 +33,7 @@ export class SimFrameBuilder {
   private recognizedTo: Pos
   private frames: SimFrame[] = []
   private replayedEntries: EntryView[] = []
-  private eventLog: EventLogEntry[] = []
+  private serverLogLines: ServerLogLine[] = []
   private storageSteps: StorageStep[] = []
   private readonly flights = new Map<number, Flight>()
   /** Messages in flight, as last sent to the page. */
@@ -70,13 +70,13 @@ export class SimFrameBuilder {
     const { run } = this
     const events =
       grain > 0
-        ? happened.filter(isInEventLog).slice(-MAX_BATCHED_EVENTS)
+        ? happened.filter(isNotableEvent).slice(-MAX_BATCHED_EVENTS)
         : happened.filter(
             (event) => event.kind !== 'log-line' && (event.kind !== 'input' || isUserAction(event)),
           )
     this.trackFlights(sim, happened, grain > 0 ? (events[0]?.id ?? 0) : null)
     for (const event of happened) {
-      if (belongsInEventLog(event)) this.eventLog.push(event)
+      if (isServerLogLine(event)) this.serverLogLines.push(event)
       else if (event.kind === 'appended') this.replayedEntries.push(...run.history.entries.evictedFrom(event))
     }
     const touched = this.touchedBy(sim, happened)
@@ -106,7 +106,7 @@ export class SimFrameBuilder {
       flights: [...this.flights.values()],
       entries: [...this.replayedEntries, ...history.entries.since(this.entries)],
       markers: history.markersSince(this.markers),
-      eventLog: this.eventLog,
+      serverLogLines: this.serverLogLines,
       activities: this.run.listActivities(this.recognizedTo),
       storage: this.storageSteps,
       simulatedTo,
@@ -116,7 +116,7 @@ export class SimFrameBuilder {
     this.storageSteps = []
     this.frames = []
     this.replayedEntries = []
-    this.eventLog = []
+    this.serverLogLines = []
     this.flights.clear()
     this.markers = Math.max(this.markers, history.markerCount)
     this.entries = Math.max(this.entries, history.entries.count)
@@ -149,7 +149,7 @@ export class SimFrameBuilder {
    */
   private trackFlights(sim: Simulation, happened: readonly TraceEvent[], coarseFrom: number | null): void {
     for (const event of happened) {
-      if (coarseFrom !== null && !isInEventLog(event)) continue
+      if (coarseFrom !== null && !isNotableEvent(event)) continue
       if (event.kind === 'sent') {
         const flight = sim.flights.get(event.msg)
         if (flight !== undefined) this.recordFlight(buildActiveFlightView(flight))

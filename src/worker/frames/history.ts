@@ -1,5 +1,5 @@
 import type { Simulation } from '../../sim/cluster/simulation.ts'
-import type { TimelineMarker } from '../../model/frames/event-log.ts'
+import type { TimelineMarker } from '../../model/frames/timeline-marker.ts'
 import type { Name } from '../../model/name.ts'
 import { isRemoteTraffic } from '../../model/input/remote-traffic.ts'
 import type { SimMicros } from '../../model/position.ts'

@@ -1,11 +1,11 @@
 import type { RunResetMessage } from '../../model/protocol/messages.ts'
 import { comparePos } from '../../model/position.ts'
-import { isInEventLog } from '../../model/events/event-display.ts'
+import { isNotableEvent } from '../../model/events/event-display.ts'
 import type { TraceEvent } from '../../model/events/trace.ts'
 import type { UndoHistory } from '../actions/undo-history.ts'
 import type { SeekableRun } from '../run/seekable-run.ts'
 import { violationsToTraceEvents } from '../run/run-analyzer.ts'
-import { belongsInEventLog, trimEventLog } from '../../model/frames/event-log.ts'
+import { isServerLogLine, trimServerLog } from '../../model/frames/server-log.ts'
 import { abridgeEvent } from '../../model/events/abridge.ts'
 import { buildRecentFlightViews } from './flight.ts'
 import { buildWorldFromSim } from './world.ts'
@@ -43,7 +43,7 @@ export function buildRunResetMessage(
     entries: history.entries.listFor(sim),
     recent: recentOf(run).map(abridgeEvent),
     markers: [...history.markers],
-    eventLog: trimEventLog(sim.trace.filter(belongsInEventLog)),
+    serverLogLines: trimServerLog(sim.trace.filter(isServerLogLine)),
     activities: run.listActivities(),
     storage: storage?.recent ?? [],
   }
@@ -53,7 +53,7 @@ function recentOf({ sim, violations }: SeekableRun): readonly TraceEvent[] {
   const out: TraceEvent[] = []
   for (let id = sim.trace.length - 1; id >= sim.trace.firstRetainedId && out.length < RECENT; id--) {
     const event = sim.trace.at(id)
-    if (isInEventLog(event)) out.push(event)
+    if (isNotableEvent(event)) out.push(event)
   }
   const from = out.at(-1)?.id ?? 0
   const violationList = violationsToTraceEvents(violations.filter(({ pos }) => comparePos(pos, sim.pos) <= 0))

@@ -137,7 +137,7 @@ export class Rehearsal {
 
   /**
    * Adds a beat to the current step. Does nothing unless `until` is later than the previous beat's end.
-   * @param ms The real time that it takes, or a range of it. The default keeps the automatic pace.
+   * @param ms The real time that it takes, or a range of it. The default keeps the automatic speed.
    * @param until For an event at `t`: `t - 1` stops before it.
    */
   play(ms: number | readonly [number, number] = [0, Infinity], until: PlayheadTime = this.now): void {

@@ -10,7 +10,7 @@ import { IDLE_MS, type PlanResult, type Rehearsal, recordEvents, userRequest } f
 import { contactFor } from './contact.ts'
 import type { CloseUp } from '../../model/view.ts'
 
-/** The time that an event's consequences get at the automatic pace, or its lead-in after fast-forwarding. */
+/** The time that an event's consequences get at the automatic speed, or its lead-in after fast-forwarding. */
 const MARGIN_MICROS: SimMicros = 60_000
 /** Six values of this size in bytes overflow any leaf, since a page has 4096. */
 const LARGE_VALUE_BYTES = 700

@@ -48,7 +48,7 @@ export function countSamples({ seed, config, inputs }: Recording): number {
 }
 
 /** Returns whether only chance can make an election or a request end sooner with `setup`, and not the change itself. */
-export function hasSamePace(config: ClusterConfig, setup: ReplaySetup): boolean {
+export function hasSameTiming(config: ClusterConfig, setup: ReplaySetup): boolean {
   const keys = ['heartbeatMs', 'electionMs', 'latencyMs', 'fsyncMs', 'rulesOff'] as const
   const hasSameRules = deepEqual(getOwnRules(config), getOwnRules(setup.config))
   return (
@@ -108,7 +108,7 @@ class Replayer {
   private readonly until: SimMicros
   private readonly guard: (sim: Simulation) => void
   private readonly sim: Simulation
-  private readonly hasSamePace: boolean
+  private readonly hasSameTiming: boolean
   /** For the copies. */
   private readonly budget = createLoadBudget()
   private readonly cast = new Cast()
@@ -131,7 +131,7 @@ class Replayer {
     this.until = until
     // The inputs will come at about the same times as the original's.
     this.guard = createLoadGuard(this.run.player, { end: until, inputs: original.inputs })
-    this.hasSamePace = hasSamePace(original.config, setup)
+    this.hasSameTiming = hasSameTiming(original.config, setup)
   }
 
   playTo(pos: Pos): SlicedWork<void> {
@@ -149,7 +149,7 @@ class Replayer {
     const due = { ...action.pos, at: Math.min(MAX_RUN_MICROS, action.pos.at + this.delay) }
     const isTranslatable = action.isValid && !('message' in action.input)
     const early =
-      isTranslatable && this.hasSamePace && this.interrupts(action) ? this.advance(action, due) : null
+      isTranslatable && this.hasSameTiming && this.interrupts(action) ? this.advance(action, due) : null
     if (early === null) {
       yield* this.playTo(due)
       // Until the runs diverge, even a single message is the same.

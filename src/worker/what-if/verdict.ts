@@ -6,7 +6,7 @@ import { findLargestGroup } from '../run/situation.ts'
 import { scaleProgress, type SlicedWork } from '../run/sliced-work.ts'
 import { listNamedMembers } from './cast.ts'
 import type { ObservedRun } from './observed-run.ts'
-import { hasSamePace, type Replay, replayActions, type ReplaySetup } from './replay-actions.ts'
+import { hasSameTiming, type Replay, replayActions, type ReplaySetup } from './replay-actions.ts'
 
 /** The number of other seeds on which a harm must occur with the change, and not without it. Chance passes that at most once in 4ⁿ. */
 const CONTROL_SEEDS = 3
@@ -33,14 +33,14 @@ export interface Trial {
 export function* judgeReplay(trial: Trial): SlicedWork<Pick<WhatIfReport, 'harm' | 'mismatch'>> {
   const { original, setup, replay } = trial
   const repeated = listRepeated(replay)
-  const samePace = hasSamePace(original.recording.config, setup)
+  const sameTiming = hasSameTiming(original.recording.config, setup)
   const mismatches = original.actions.map((was): Mismatch | null => {
     const now = repeated.get(was)
     if (now === undefined) return replay.skipped.has(was) ? 'skipped' : null
     if (!was.situation.hasQuorum || !now.situation.hasQuorum) return null
     const [hadLeader, hasLeader] = [was.situation.leader !== null, now.situation.leader !== null]
-    // With another pace, it is the change that ends an election sooner, or never.
-    if (hadLeader !== hasLeader) return samePace || (hadLeader && trial.isStored) ? 'election' : null
+    // With other timing, it is the change that ends an election sooner, or never.
+    if (hadLeader !== hasLeader) return sameTiming || (hadLeader && trial.isStored) ? 'election' : null
     return hitsLeader(was) === hitsLeader(now) ? null : 'role'
   })
   let isChance = false

@@ -1,6 +1,6 @@
 import { create, type StoreApi, type UseBoundStore } from 'zustand'
 
-import { migrateTabDraft } from '../../../migrations/stored-work.ts'
+import { migrateTabDraft } from '../../../migrations/kept-items.ts'
 import {
   mayUseBrowserStorage,
   readStoredJson,
@@ -8,8 +8,8 @@ import {
   type StorageScope,
   writeBrowserStorage,
 } from '../../../web/session/store/browser-storage.ts'
-import { listOldRunKeys } from '../../../web/session/work/kept-run.ts'
-import { createWorkId, type Saved, WorkStore } from '../../../web/session/work/work-store.ts'
+import { listOldRunKeys } from '../../../web/session/kept/kept-run.ts'
+import { createKeptId, type Saved, KeptStore } from '../../../web/session/kept/kept-store.ts'
 
 /** Each tab in which a text is edited adds a draft. */
 const KEPT_DRAFTS = 20
@@ -50,7 +50,7 @@ export function createDraftStore<T extends object, Field extends keyof T & strin
     fields.every((field) => typeof (json as Partial<Draft> | null)?.[field] === typeof empty[field])
       ? pick(json as Draft)
       : null
-  const drafts = new WorkStore<Draft>(
+  const drafts = new KeptStore<Draft>(
     {
       name,
       limit: KEPT_DRAFTS,
@@ -65,16 +65,16 @@ export function createDraftStore<T extends object, Field extends keyof T & strin
     mayUseBrowserStorage(),
   )
   const migrated = parse(migrateTabDraft(name, takeFromTab))
-  if (migrated !== null) drafts.save(createWorkId(), migrated)
+  if (migrated !== null) drafts.save(createKeptId(), migrated)
   const [latest] = drafts.listOwn()
-  let id = latest?.id ?? createWorkId()
+  let id = latest?.id ?? createKeptId()
   const useDraft = create<T>(() => ({ ...empty, ...latest?.value }))
   useDraft.subscribe((now, before) => {
     if (now[text] === before[text]) return
     drafts.save(id, pick(now))
     if (lasts(now) === 'browser') requestPersistentStorage()
   })
-  const open = (draft: Draft, next = createWorkId()): void => {
+  const open = (draft: Draft, next = createKeptId()): void => {
     id = next
     useDraft.setState(draft as Partial<T>)
   }

@@ -1,7 +1,7 @@
 import { TriangleAlert } from 'lucide-react'
 import { useStore } from 'zustand'
 
-import { unsavedWork } from '../../session/work/work-store.ts'
+import { unsavedItems } from '../../session/kept/kept-store.ts'
 import kit from '../../ui/kit/controls.module.css'
 import { downloadBlob } from '../../ui/kit/files.ts'
 import { useT } from '../../ui/kit/use-t.ts'
@@ -10,7 +10,7 @@ import styles from './UnsavedBar.module.css'
 /** A bar above the page while some work cannot be stored. It offers the latest unsaved item of each kind as a file. */
 export function UnsavedBar() {
   const t = useT('shell')
-  const { items } = useStore(unsavedWork)
+  const { items } = useStore(unsavedItems)
   const latest = [...Map.groupBy(items, ({ kind }) => kind).values()].flatMap((all) => all.slice(0, 1))
   if (latest.length === 0) return null
   const download = (): void => {

@@ -4,7 +4,7 @@ import type { Pos, SimMicros } from '../../../model/position.ts'
 import type { PlayheadClock } from '../../../playback/playhead.ts'
 import type { SessionParts } from '../session-parts.ts'
 
-/** Session methods that read the playhead or adjust its pace. Only commands make it jump. */
+/** Session methods that read the playhead or adjust its speed. Only commands make it jump. */
 export interface PlayheadMethods {
   /**
    * Returns the playhead's simulated time, which may be between steps. Read by the frame loop and the renderers; not
@@ -20,9 +20,9 @@ export interface PlayheadMethods {
   /** Returns the run's cues in the current view. */
   cues(): readonly Cue[]
 
-  /** Sets the user's factor on the automatic pace, clamped to between 0.25 and 4. */
-  setTempo(factor: number): void
-  /** Applies a temporary extra factor to the automatic pace, to shorten a wait. Pass 1 to reset. */
+  /** Sets the user's factor on the automatic speed, clamped to between 0.25 and 4. */
+  setSpeedFactor(factor: number): void
+  /** Applies a temporary extra factor to the automatic speed, to shorten a wait. Pass 1 to reset. */
   hurry(factor: number): void
   /** Plays `ms` of real time at once, as far as the run has been simulated. */
   skipAhead(ms: number): void
@@ -40,7 +40,7 @@ export function createPlayheadMethods({ frames, modes, player }: SessionParts): 
     atViewMs: (ms) => frames.atViewMs(ms),
     cues: () => frames.pacer.cues(),
 
-    setTempo: (factor) => frames.pacer.setTempo(factor),
+    setSpeedFactor: (factor) => frames.pacer.setSpeedFactor(factor),
     hurry: (factor) => player.send({ type: 'HURRY', factor }),
     skipAhead: (ms) => frames.skipAhead(ms),
     hold: () => {

@@ -64,11 +64,13 @@ test('adding a learner is undone as one action', async () => {
   expect([members(), driver.session.recording().inputs]).toEqual([[false], []])
 })
 
-test('the tempo is clamped, and releasing a hold twice does not release another', async () => {
+test('the speed factor is clamped, and releasing a hold twice does not release another', async () => {
   driver = await driveSession({ ...SMALL, play: true })
   const { session } = driver
-  const tempos = [0.1, 2, 9].map((tempo) => (session.setTempo(tempo), session.clock().tempo))
-  expect(tempos).toEqual([0.25, 2, 4])
+  const factors = [0.1, 2, 9].map(
+    (speedFactor) => (session.setSpeedFactor(speedFactor), session.clock().speedFactor),
+  )
+  expect(factors).toEqual([0.25, 2, 4])
   const [release] = [session.hold(), session.hold()]
   release()
   release()

@@ -25,9 +25,9 @@ import { CLUSTER_VIEW } from '../../../model/view.ts'
 import { readCapabilities } from '../capabilities.ts'
 import { takeOverStory } from '../story/take-over.ts'
 import { changeView } from '../store/change-view.ts'
-import { createKeptRun, identify } from '../work/kept-run.ts'
-import { createWhatIfRun, restoreRules } from '../work/what-if.ts'
-import type { RunKeeper } from '../work/run-keeper.ts'
+import { createKeptRun, identify } from '../kept/kept-run.ts'
+import { createWhatIfRun, restoreRules } from '../kept/what-if.ts'
+import type { RunKeeper } from '../kept/run-keeper.ts'
 
 /** The screen from which the user opened a story. */
 interface StoryOrigin {

@@ -78,7 +78,7 @@ export class FramePlayer {
       at: this.head.exact(),
       isAdvancing: this.isAdvancing(),
       speed: this.store.getState().playback.speed,
-      tempo: this.head.tempo,
+      speedFactor: this.head.speedFactor,
       limit: this.limit(),
       hasHolds: this.pacer.hasHolds(),
       restedAt: this.head.restedAt,
@@ -137,7 +137,7 @@ export class FramePlayer {
     this.head.seekPhase(at)
   }
 
-  /** Publishes the played extent and the pace after a mode change. */
+  /** Publishes the played extent and the speed after a mode change. */
   handleModeChange(): void {
     if (!this.playback.isPlaying()) this.head.rest()
     this.publishPosition()
@@ -234,7 +234,7 @@ export class FramePlayer {
 
   /** Returns the speed that the worker has to keep up with, in simulated seconds per real second. */
   protected speed(): number {
-    return this.pacer.runningPace().speed
+    return this.pacer.runningSpeed().speed
   }
 
   /** Returns the time that the playhead must not pass. */

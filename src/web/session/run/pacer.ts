@@ -5,7 +5,7 @@ import type { NarratedCues } from '../../../model/activities/milestones.ts'
 import { getOpenedMemberOfView } from '../../../model/frames/storage.ts'
 import type { PlayheadTime } from '../../../model/playhead-time.ts'
 import { ActionList } from '../../../playback/action-list.ts'
-import type { PlaybackPace, Playhead } from '../../../playback/playhead.ts'
+import type { CurrentSpeed, Playhead } from '../../../playback/playhead.ts'
 import type { Cue } from '../../../playback/schedule.ts'
 import type { Capabilities } from '../capabilities.ts'
 import { selectPlaybackMode, type UiModesActor } from '../modes/modes.ts'
@@ -13,7 +13,7 @@ import type { Step } from '../steps/step.ts'
 import type { AppState } from '../store/app-state.ts'
 
 /** The factor on the cues of a figure's task, whose reader is waiting for the outcome. */
-const TASK_SCALE = 0.4
+const TASK_CUE_TIME_FACTOR = 0.4
 const PUBLISH_EVERY_MS = 200
 
 /** The limits within which the step player lets the playhead move. */
@@ -30,7 +30,7 @@ export interface PacerDeps {
   readonly store: StoreApi<AppState>
   readonly modes: UiModesActor
   /** Returns how free play is paced. */
-  readonly readPace: () => Capabilities['pace']
+  readonly readPacing: () => Capabilities['pacing']
   readonly readNarratedCues: () => NarratedCues | undefined
 }
 
@@ -60,14 +60,14 @@ export class Pacer {
     if (this.direction !== null) this.direction = { ...this.direction, until, isResting: false }
   }
 
-  setTempo(factor: number): void {
-    this.head.setTempo(factor)
+  setSpeedFactor(factor: number): void {
+    this.head.setSpeedFactor(factor)
     this.publish()
   }
 
   /** Multiplies the playback speed by a temporary factor, to reach an awaited position sooner. Pass 1 to reset. */
-  setSpeedBoost(factor: number): void {
-    this.head.boost = factor
+  setTemporaryFactor(factor: number): void {
+    this.head.temporaryFactor = factor
     this.publish()
   }
 
@@ -81,9 +81,9 @@ export class Pacer {
     return this.deps.store.getState().playback.speed === 'auto' && this.direction?.hasHolds !== false
   }
 
-  /** Returns the pace that playback has while it is running. */
-  runningPace(): PlaybackPace {
-    return this.head.pace(this.deps.store.getState().playback.speed)
+  /** Returns the speed that playback has while it is running. */
+  runningSpeed(): CurrentSpeed {
+    return this.head.currentSpeed(this.deps.store.getState().playback.speed)
   }
 
   /** Works out from the page's state which events the playhead slows down for. */
@@ -93,7 +93,7 @@ export class Pacer {
       opened: getOpenedMemberOfView(view.stage),
       actions: this.listActions(),
       hasHolds: this.hasHolds(),
-      scale: this.deps.readPace() === 'task' ? TASK_SCALE : 1,
+      cueTimeFactor: this.deps.readPacing() === 'task' ? TASK_CUE_TIME_FACTOR : 1,
       replayed: this.direction?.replayed,
       narrated: this.deps.readNarratedCues(),
     })
@@ -102,32 +102,32 @@ export class Pacer {
   /** Publishes the speed and the reason for it, if they have changed. */
   publish(): void {
     const { playback } = this.deps.store.getState()
-    const pace = this.displayedPace()
-    if (pace.reason !== playback.pace.reason || pace.speed !== playback.pace.speed)
-      this.deps.store.setState({ playback: { ...playback, pace } })
+    const current = this.displayedSpeed()
+    if (current.reason !== playback.current.reason || current.speed !== playback.current.speed)
+      this.deps.store.setState({ playback: { ...playback, current } })
   }
 
   /** Publishes a few times per second, and whenever a hold begins or ends. Called in every animation frame. */
   publishIfDue(nowMs: number): void {
-    const wasHolding = this.deps.store.getState().playback.pace.reason === 'event-hold'
-    const isHolding = this.runningPace().reason === 'event-hold'
+    const wasHolding = this.deps.store.getState().playback.current.reason === 'event-hold'
+    const isHolding = this.runningSpeed().reason === 'event-hold'
     if (nowMs - this.publishedAtMs < PUBLISH_EVERY_MS && isHolding === wasHolding) return
     this.publishedAtMs = nowMs
     this.publish()
   }
 
-  private displayedPace(): PlaybackPace {
-    const [pace, modes] = [this.runningPace(), this.deps.modes.getSnapshot()]
-    if (selectPlaybackMode(modes) !== 'playing') return { speed: pace.speed, reason: 'paused' }
+  private displayedSpeed(): CurrentSpeed {
+    const [current, modes] = [this.runningSpeed(), this.deps.modes.getSnapshot()]
+    if (selectPlaybackMode(modes) !== 'playing') return { speed: current.speed, reason: 'paused' }
     if (modes.hasTag('held')) return { speed: 0, reason: 'user-hold' }
-    return pace.reason === 'event-hold' ? { speed: 0, reason: 'event-hold' } : pace
+    return current.reason === 'event-hold' ? { speed: 0, reason: 'event-hold' } : current
   }
 
   /** Returns the user's actions. The reader of a recording waits for its author's inputs in the same way. */
   private listActions(): ActionList {
     const { userActions, recording } = this.deps.store.getState().run
     const recorded =
-      this.deps.readPace() === 'recording' && this.direction === null ? recording?.inputs : undefined
+      this.deps.readPacing() === 'recording' && this.direction === null ? recording?.inputs : undefined
     const sources = [userActions, recorded]
     if (this.actions === null || !shallow(sources, this.actions.sources))
       this.actions = { list: new ActionList(userActions, recorded?.at(-1)?.pos.at), sources }

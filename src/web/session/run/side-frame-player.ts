@@ -9,7 +9,7 @@ const MAX_CATCH_UP_MICROS = 2_000_000
 /** The speed that is assumed while the main run stands still. */
 const IDLE_SPEED = 0.1
 
-/** Plays the second of two side-by-side runs. It has no pace of its own, and follows the main run in simulated time. */
+/** Plays the second of two side-by-side runs. It has no speed of its own, and follows the main run in simulated time. */
 export class SideFramePlayer extends FramePlayer {
   private readonly main: Session
 
@@ -25,7 +25,7 @@ export class SideFramePlayer extends FramePlayer {
       at: this.head.exact(),
       isAdvancing,
       speed: this.speed(),
-      tempo: 1,
+      speedFactor: 1,
       limit: this.store.getState().run.simulatedTo,
       hasHolds: false,
       restedAt,
@@ -63,7 +63,7 @@ export class SideFramePlayer extends FramePlayer {
   }
 
   protected override speed(): number {
-    const { speed, reason } = this.main.store.getState().playback.pace
+    const { speed, reason } = this.main.store.getState().playback.current
     return reason === 'event-hold' ? 0 : speed || IDLE_SPEED
   }
 }

@@ -8,7 +8,7 @@ import type { SessionParts } from '../session-parts.ts'
 import type { AppState } from '../store/app-state.ts'
 import { chainSteps, type StepSequence } from './step.ts'
 
-/** A replay takes this many times as long as its stretch does at the automatic pace, and as the row did at first. */
+/** A replay takes this many times as long as its stretch does at the automatic speed, and as the row did at first. */
 const SLOWDOWN = 2
 /** A row that had few cues, or none, counts as having taken this long. */
 const MIN_VIEWING_MS = 2000

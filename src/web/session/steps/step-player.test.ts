@@ -50,7 +50,7 @@ test('a sequence plays to its last step, and Back, Next, Go, Play and Replay mov
   expect(await restAfter({ type: 'REPLAY', index: 0 })).toEqual(last)
 })
 
-test('a beat keeps its pace within its limits, and all beats stretch until the caption can be read', () => {
+test('a beat keeps its speed within its limits, and all beats stretch until the caption can be read', () => {
   const beats = [10, 60, 500].map((until) => ({ until, minMs: 20, maxMs: 100 }))
   const step = { ...STEPS[0]!, beats }
   expect(timeBeats(step, (at) => at)).toEqual([20, 50, 100])

@@ -88,9 +88,9 @@ export function createStepPlayer({
     ({ input: { sequence, step, share }, sendBack }) => {
       passedShare = share
       return commands.followUp(async () => {
-        frames.pacer.setSpeedBoost(1)
+        frames.pacer.setTemporaryFactor(1)
         await prepare(step, true)
-        // Reloading would forget the pace of the later steps, by which a slider finds its places.
+        // Reloading would forget the pacing of the later steps, by which a slider finds its places.
         await moveTo(step.to, sequence.isAutoplay && isLoaded(step.recording) ? null : step.recording)
         if (!isLoaded(step.recording)) return sendBack({ type: 'CLOSE' })
         sendBack({ type: 'SHOWN' })
@@ -154,7 +154,7 @@ export function createStepPlayer({
         // Fast playback batches steps, so reload them at full resolution.
         cancel = commands.followUp(async () => {
           // At the beat's speed, the frames that follow would be batched again.
-          frames.pacer.setSpeedBoost(1)
+          frames.pacer.setTemporaryFactor(1)
           await moveTo(posAtEndOfInstant(frames.clock().at))
           playFrom(index + 1)
         })
@@ -171,10 +171,11 @@ export function createStepPlayer({
 
   /** Returns a function to call in each frame, which sets the factor by which a beat takes its time. */
   const createBeatPacer = (step: Step, index: number): (() => void) => {
-    let boost = 0
+    let factor = 0
     return () => {
       const wanted = measureBeatFactor(step, index, (time) => frames.viewMs(time))
-      if (Math.abs(wanted - boost) > SPEED_TOLERANCE * boost) frames.pacer.setSpeedBoost((boost = wanted))
+      if (Math.abs(wanted - factor) > SPEED_TOLERANCE * factor)
+        frames.pacer.setTemporaryFactor((factor = wanted))
     }
   }
 
@@ -199,7 +200,7 @@ export function createStepPlayer({
         forgetView: () => void (viewed = null),
         release: () => {
           frames.pacer.direct(null)
-          frames.pacer.setSpeedBoost(1)
+          frames.pacer.setTemporaryFactor(1)
         },
         restoreSpeed: ({ context: { sequence } }) => {
           if (sequence?.kind === 'replay' && store.getState().playback.speed === 'auto')
@@ -207,7 +208,7 @@ export function createStepPlayer({
         },
         applySpeed: ({ event }) => {
           if (event.type === 'SPEED') frames.setSpeed(event.speed)
-          if (event.type === 'HURRY') frames.pacer.setSpeedBoost(event.factor)
+          if (event.type === 'HURRY') frames.pacer.setTemporaryFactor(event.factor)
         },
       },
       actors: { move, seek, read },

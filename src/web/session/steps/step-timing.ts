@@ -13,7 +13,7 @@ const RESULT_REST_MS = 800
 /** A brisk motion takes most of the reader's attention, so only this share of its caption counts as read. */
 const SHARE_READ_IN_MOTION = 0.5
 
-/** Converts simulated time to playback milliseconds at the automatic pace, in the step's view, and back. */
+/** Converts simulated time to playback milliseconds at the automatic speed, in the step's view, and back. */
 interface Pacing {
   viewMs(at: PlayheadTime): number
   atViewMs(ms: number): PlayheadTime
@@ -42,7 +42,7 @@ export function timeBeats(step: Step, viewMs: Pacing['viewMs']): readonly number
   return durations.map((ms) => ms * stretch)
 }
 
-/** Returns the factor on the automatic pace at which a beat takes its real time. */
+/** Returns the factor on the automatic speed at which a beat takes its real time. */
 export function measureBeatFactor(step: Step, index: number, viewMs: Pacing['viewMs']): number {
   const pacedMs = viewMs(step.beats[index]?.until ?? step.to.at) - viewMs(startOfBeat(step, index))
   return pacedMs / (timeBeats(step, viewMs)[index] ?? 0) || 1

@@ -26,7 +26,7 @@ export interface Step extends StepSpan {
   readonly hasHolds: boolean
   /** The IDs of the activities that it replays. */
   readonly replayed?: ReadonlySet<number>
-  /** The factor on the time that its beats take at the automatic pace. */
+  /** The factor on the time that its beats take at the automatic speed. */
   readonly slowdown?: number
   /** Whether the motion lasts until its caption has been read, so that the next step can follow without a rest. */
   readonly isContinuous: boolean

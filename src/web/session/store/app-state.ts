@@ -10,7 +10,8 @@ import type { RecordedInput, Recording } from '../../../model/recording/recordin
 import type { UserError } from '../../../model/errors/user-error.ts'
 import type { TraceEvent } from '../../../model/events/trace.ts'
 import type { RequestProgress, UndoBranches, UndoPoint, SimFrame } from '../../../model/protocol/messages.ts'
-import type { EventLogEntry, TimelineMarker } from '../../../model/frames/event-log.ts'
+import type { ServerLogLine } from '../../../model/frames/server-log.ts'
+import type { TimelineMarker } from '../../../model/frames/timeline-marker.ts'
 import type { StageDetailLevel } from '../../../model/frames/layers.ts'
 import type { Flight, World } from '../../../model/frames/world.ts'
 import type { Route } from '../pages/route.ts'
@@ -18,7 +19,7 @@ import type { TimeStretch } from '../../../model/panels/sequence.ts'
 import type { StorageStep } from '../../../model/frames/storage.ts'
 import type { InsideOptions, LogsOptions, Slash } from '../../../renderer/shared/input.ts'
 import type { StoryBookmark } from './progress.ts'
-import type { PlaybackSpeed, PlaybackPace } from '../../../playback/playhead.ts'
+import type { PlaybackSpeed, CurrentSpeed } from '../../../playback/playhead.ts'
 import type { WhatIfChange, WhatIfReport } from '../../../model/what-if.ts'
 import type { PlaygroundView, View } from '../../../model/view.ts'
 
@@ -119,8 +120,8 @@ export interface RunState {
   /** Contents of log entries, keyed by `${index}:${term}`. */
   readonly entries: LogEntryStore
   readonly markers: readonly TimelineMarker[]
-  /** The event log, oldest first. May include events after the displayed moment. */
-  readonly eventLog: readonly EventLogEntry[]
+  /** The members' server log, oldest first. May include lines after the displayed moment. */
+  readonly serverLogLines: readonly ServerLogLine[]
   readonly activities: ActivityLog
   /** The storage steps of the member that was opened last, oldest first. May include steps after the displayed moment. */
   readonly storage: readonly StorageStep[]
@@ -157,7 +158,7 @@ export interface DisplayedMoment {
   readonly eventCount?: number
   readonly world: World
   /**
-   * Up to 500 of the latest event log entries up to `pos`, oldest first. The stage and the caption read them.
+   * Up to 500 of the latest notable events up to `pos`, oldest first. The stage and the caption read them.
    */
   readonly events: readonly TraceEvent[]
 }
@@ -169,7 +170,7 @@ interface PlaybackState {
    * Current speed and the reason for it, updated about five times per second. `user-hold` means playback is waiting for the
    * user, and `event-hold` that it has stopped briefly at a milestone.
    */
-  readonly pace: PlaybackPace
+  readonly current: CurrentSpeed
 }
 
 export type ThemeSetting = 'light' | 'dark' | 'auto'

@@ -1,4 +1,4 @@
-import { migrateProgress, PROGRESS_VERSION, type StoredProgress } from '../../../migrations/stored-work.ts'
+import { migrateProgress, PROGRESS_VERSION, type StoredProgress } from '../../../migrations/kept-items.ts'
 import { STORY_KINDS, storyKey, type StoryUrlRef } from '../../../story/story-ref.ts'
 import { writeBrowserStorage, readStoredJson } from './browser-storage.ts'
 

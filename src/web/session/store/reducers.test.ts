@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 
 import { EMPTY_ACTIVITY_LOG } from '../../../model/activities/activity.ts'
-import type { EventLogEntry } from '../../../model/frames/event-log.ts'
+import type { ServerLogLine } from '../../../model/frames/server-log.ts'
 import type { SimFrameBatch, RunResetMessage } from '../../../model/protocol/messages.ts'
 import type { MemberView, World } from '../../../model/frames/world.ts'
 import { defaultClusterConfig } from '../../../model/recording/config.ts'
@@ -114,7 +114,7 @@ function resetAt(pos: Pos, change: Partial<RunResetMessage> = {}): RunResetMessa
     entries: [],
     recent: [paused(0, pos)],
     markers: [],
-    eventLog: [],
+    serverLogLines: [],
     activities: EMPTY_ACTIVITY_LOG,
     storage: [],
     ...change,
@@ -134,7 +134,7 @@ function framesOf(change: Partial<SimFrameBatch> = {}): SimFrameBatch {
     flights: [],
     entries: [],
     markers: [],
-    eventLog: [],
+    serverLogLines: [],
     activities: EMPTY_ACTIVITY_LOG,
     storage: [],
     simulatedTo: 40,
@@ -152,11 +152,14 @@ test('a reset sets the displayed moment and marks the run ready', () => {
 
 test('a member that logs a lot does not evict another member’s log lines', () => {
   const line = (id: number, member: string) =>
-    ({ kind: 'log-line', id, at: id, seq: 0, member, text: '' }) as EventLogEntry
+    ({ kind: 'log-line', id, at: id, seq: 0, member, text: '' }) as ServerLogLine
   const busy = Array.from({ length: 9000 }, (_, id) => line(id + 1, 'n1'))
-  const { eventLog } = appendSimFrames(loaded, framesOf({ eventLog: [line(0, 'n2'), ...busy] })).run
-  expect(eventLog.length).toBeLessThan(1000)
-  expect([eventLog[0]?.id, eventLog.at(-1)?.id]).toEqual([0, 9000])
+  const { serverLogLines } = appendSimFrames(
+    loaded,
+    framesOf({ serverLogLines: [line(0, 'n2'), ...busy] }),
+  ).run
+  expect(serverLogLines.length).toBeLessThan(1000)
+  expect([serverLogLines[0]?.id, serverLogLines.at(-1)?.id]).toEqual([0, 9000])
 })
 
 test('the moment changes only when the playhead crosses a frame, and unchanged members keep their identity', () => {

@@ -2,7 +2,7 @@ import { forgetActivitiesBefore } from '../../../model/activities/activity.ts'
 import { formatShownView } from './side-view-state.ts'
 import { encodeUtf8 } from '../../../base/bytes.ts'
 import { crc32c } from '../../../base/crc32c.ts'
-import { isInEventLog } from '../../../model/events/event-display.ts'
+import { isNotableEvent } from '../../../model/events/event-display.ts'
 import { instantOf } from '../../../model/playhead-time.ts'
 import { formatPos, comparePos, type Pos } from '../../../model/position.ts'
 import type { TraceEvent } from '../../../model/events/trace.ts'
@@ -12,14 +12,14 @@ import type {
   ClientPatch,
   WorldPatch,
 } from '../../../model/protocol/messages.ts'
-import { trimEventLog } from '../../../model/frames/event-log.ts'
+import { trimServerLog } from '../../../model/frames/server-log.ts'
 import type { EntryView, Flight, World, ClientView } from '../../../model/frames/world.ts'
 import { LogEntryStore } from './entry-store.ts'
 import { findRecordingDivergence, type Recording } from '../../../model/recording/recording.ts'
 import type { AppState, DisplayedMoment, RunState, AppSelection, PlaybackFrame } from './app-state.ts'
 import { frameIndexAt } from '../../../playback/loaded-frames.ts'
 
-/** Maximum number of event log entries that a moment carries. */
+/** Maximum number of notable events that a moment carries. */
 const MAX_MOMENT_EVENTS = 500
 /** Number of frames kept before the displayed moment. Older ones are merged into the first. */
 const FRAMES_KEPT = 3000
@@ -30,14 +30,14 @@ const FLIGHTS_KEPT = 6000
 const RECENT_ENTRIES_KEPT = 2000
 /** Maximum number of crossed frames for which a moment's events are updated incrementally. */
 const MAX_INCREMENTAL_FRAMES = 50
-/** Length above which the event log is trimmed. */
-const EVENT_LOG_TRIM_LENGTH = 4000
+/** Length above which the server log is trimmed. */
+const SERVER_LOG_TRIM_LENGTH = 4000
 const MAX_LEFT_RUNS = 16
 
 /** Applies a reset from the worker, resetting the loaded frames and displaying `reset.pos`. */
 export function applyRunReset(state: AppState, reset: RunResetMessage): AppState {
   const before = state.run
-  const recent = reset.recent.filter(isInEventLog)
+  const recent = reset.recent.filter(isNotableEvent)
   const frame: PlaybackFrame = {
     pos: reset.pos,
     hash: reset.hash,
@@ -68,7 +68,7 @@ export function applyRunReset(state: AppState, reset: RunResetMessage): AppState
     flights: new Map(reset.flights.map((flight) => [flight.id, flight])),
     entries: LogEntryStore.EMPTY.with(reset.entries).at(reset.eventCount),
     markers: reset.markers,
-    eventLog: reset.eventLog,
+    serverLogLines: reset.serverLogLines,
     activities: reset.activities,
     // The close-up keeps its contents while it closes.
     storage: reset.storage.length === 0 && state.view.stage.member === null ? before.storage : reset.storage,
@@ -117,7 +117,7 @@ export function appendSimFrames(state: AppState, report: SimFrameBatch): AppStat
       .with(report.entries, isEntryShown(frames[0]?.world))
       .at(state.moment?.eventCount ?? Infinity),
     markers: report.markers.length === 0 ? state.run.markers : [...state.run.markers, ...report.markers],
-    eventLog: withEventLog(state.run.eventLog, report.eventLog),
+    serverLogLines: withServerLogLines(state.run.serverLogLines, report.serverLogLines),
     activities: withActivities(state.run, report),
     storage: withStorage(state.run, report.storage),
     simulatedTo: Math.max(state.run.simulatedTo, report.simulatedTo),
@@ -149,14 +149,14 @@ function momentOf(frame: PlaybackFrame, events: DisplayedMoment['events']): Disp
 }
 
 /**
- * Returns the last `MAX_MOMENT_EVENTS` event log entries up to the frame at `index`. The first frame also holds those
+ * Returns the last `MAX_MOMENT_EVENTS` notable events up to the frame at `index`. The first frame also holds those
  * before it.
  */
 function eventsUpTo(frames: readonly PlaybackFrame[], index: number): readonly TraceEvent[] {
   const groups: TraceEvent[][] = []
   let count = 0
   for (let i = index; i >= 0 && count < MAX_MOMENT_EVENTS; i--) {
-    const logged = (frames[i] as PlaybackFrame).events.filter(isInEventLog)
+    const logged = (frames[i] as PlaybackFrame).events.filter(isNotableEvent)
     groups.push(logged)
     count += logged.length
   }
@@ -177,7 +177,7 @@ function eventsSinceMoment({ run, moment }: AppState, index: number): readonly T
     run.frames[from]?.world !== moment.world
   )
     return null
-  const more = run.frames.slice(from + 1, index + 1).flatMap(({ events }) => events.filter(isInEventLog))
+  const more = run.frames.slice(from + 1, index + 1).flatMap(({ events }) => events.filter(isNotableEvent))
   return more.length === 0 ? moment.events : [...moment.events, ...more].slice(-MAX_MOMENT_EVENTS)
 }
 
@@ -229,10 +229,13 @@ function withStorage({ storage, frames }: RunState, more: RunState['storage']): 
   ]
 }
 
-function withEventLog(eventLog: RunState['eventLog'], more: SimFrameBatch['eventLog']): RunState['eventLog'] {
-  if (more.length === 0) return eventLog
-  const all = [...eventLog, ...more]
-  return all.length > EVENT_LOG_TRIM_LENGTH ? trimEventLog(all) : all
+function withServerLogLines(
+  serverLogLines: RunState['serverLogLines'],
+  more: SimFrameBatch['serverLogLines'],
+): RunState['serverLogLines'] {
+  if (more.length === 0) return serverLogLines
+  const all = [...serverLogLines, ...more]
+  return all.length > SERVER_LOG_TRIM_LENGTH ? trimServerLog(all) : all
 }
 
 function withActivities(

@@ -128,7 +128,7 @@ test.each([
   ['etcdctl put tea hot', 5500],
   ['crash n1; wait 2s; restart n1; wait 2s; crash n2', 7000],
   ['etcdctl defrag --cluster', 7500],
-])('the plain step "%s" takes at most %i ms, however slow the automatic pace', (lines, maxMs) => {
+])('the plain step "%s" takes at most %i ms, however slow the automatic speed', (lines, maxMs) => {
   const step = compile(page(...plainSteps('wait 1ms', lines)))[1]!
   expect(sum(timeBeats(step, (at) => at * 1e6)) + timeRest(step, true)).toBeLessThanOrEqual(maxMs)
 })

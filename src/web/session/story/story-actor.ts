@@ -21,8 +21,8 @@ import { positionOfStep } from './story-position.ts'
 import { type StoryState, deriveStoryState, isTermsExercise, type StoryActor } from './story-state.ts'
 import { changeView } from '../store/change-view.ts'
 
-/** The factor on the automatic pace in an exercise about whole logs, whose election and repairs take 25 s at the usual one. */
-const TERMS_EXERCISE_TEMPO = 2
+/** The factor on the automatic speed in an exercise about whole logs, whose election and repairs take 25 s at the usual one. */
+const TERMS_EXERCISE_SPEED_FACTOR = 2
 
 /** The Markdown parser and the guide's pages are loaded with the first story. */
 const importLoader = () => import('./story-loader.ts')
@@ -93,10 +93,10 @@ export function createStoryActor({
           if (player.getSnapshot().context.sequence?.kind === 'story') player.send({ type: 'CLOSE' })
         },
         // While the exercise stays open, the user's choice holds.
-        applyTempo: ({ context }) => {
+        applySpeedFactor: ({ context }) => {
           if (isFast === isTermsExercise(context)) return
           isFast = !isFast
-          frames.pacer.setTempo(isFast ? TERMS_EXERCISE_TEMPO : 1)
+          frames.pacer.setSpeedFactor(isFast ? TERMS_EXERCISE_SPEED_FACTOR : 1)
         },
         openTaskView: ({ context }) => {
           const caption = defined(context.story?.steps[0], 'a task has a caption')

@@ -208,7 +208,7 @@ export const storyMachine = setup({
     updateCaptions: () => undefined,
     openTaskView: () => undefined,
     /** Speeds playback up for an exercise about whole logs, and resets that afterward. */
-    applyTempo: () => undefined,
+    applySpeedFactor: () => undefined,
     /** Takes the playhead from the player, for the user to work on the task. */
     startAttempt: () => undefined,
     mark: assign(({ context: { furthest, bookmark, isLookup }, event }) => {
@@ -253,8 +253,8 @@ export const storyMachine = setup({
   context: CLOSED_STORY_CONTEXT,
   initial: 'closed',
   on: {
-    OPEN: { target: '.loading', actions: ['open', 'applyTempo'] },
-    LEAVE: { target: '.closed', actions: ['close', 'applyTempo'] },
+    OPEN: { target: '.loading', actions: ['open', 'applySpeedFactor'] },
+    LEAVE: { target: '.closed', actions: ['close', 'applySpeedFactor'] },
     TRANSLATE: { actions: ['translate', 'updateCaptions'] },
     TAKE_OVER: { actions: 'takeOver' },
     SIGN: { actions: 'sign' },
@@ -273,7 +273,7 @@ export const storyMachine = setup({
             actions: [
               assign(({ context, event }) => applyLoadedStory(context, event.output)),
               'openTaskView',
-              'applyTempo',
+              'applySpeedFactor',
             ],
           },
           {
@@ -282,7 +282,7 @@ export const storyMachine = setup({
             actions: [
               assign(({ context, event }) => applyLoadedStory(context, event.output)),
               'openTaskView',
-              'applyTempo',
+              'applySpeedFactor',
             ],
           },
           {

@@ -14,8 +14,8 @@ import { positionOfStep } from '../story/story-position.ts'
 import { isStoryRecorded } from '../story/story-state.ts'
 import type { TourState } from '../tour.ts'
 import type { LoadRecordingOptions } from '../run/run-manager.ts'
-import { isKeptRunPrivate } from '../work/kept-run.ts'
-import type { RunKeeper } from '../work/run-keeper.ts'
+import { isKeptRunPrivate } from '../kept/kept-run.ts'
+import type { RunKeeper } from '../kept/run-keeper.ts'
 import type { UrlDestination } from './url-destination.ts'
 import type { UrlHashParams } from './url-keys.ts'
 import { planUrl, type UrlStep } from './plan-url.ts'
@@ -110,7 +110,7 @@ async function seekInStep(
   const index = steps.findIndex((one) => 'position' in one && shallow(one.position, wanted))
   const step = steps[index]
   if (step === undefined) return
-  // The pace of a motion is known only once it has been simulated.
+  // The timing of a motion is known only once it has been simulated.
   player.send({ type: 'GO', index })
   if (!(await commands.settle()) || url.at === null || !player.hasMotion(step)) return
   // The middle of an instant stays in that instant when the share is rounded.

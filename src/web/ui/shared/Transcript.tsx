@@ -5,7 +5,7 @@ import { transcribe } from '../../../renderer/transcript.ts'
 import controls from '../kit/controls.module.css'
 import { useT } from '../kit/use-t.ts'
 import { nameDrawnItem } from './part-names.ts'
-import { useReadingPace } from './use-reading-pace.ts'
+import { useReadableValue } from './use-readable-value.ts'
 
 /** Lists a picture's text for screen readers. It is not a live region, because the captions announce the changes. */
 export function Transcript({
@@ -16,7 +16,7 @@ export function Transcript({
   readonly isPlaying: boolean
 }) {
   const t = useT()
-  const read = useReadingPace(marks, isPlaying)
+  const read = useReadableValue(marks, isPlaying)
   const lines = useMemo(
     () => transcribe(read, (item) => nameDrawnItem(t, item)).map(({ id, text }) => <li key={id}>{text}</li>),
     [read, t],

@@ -9,7 +9,7 @@ import { Popover } from '../kit/Popover.tsx'
 import styles from './PlaybackControls.module.css'
 import { StepButton } from './PlaybackButtons.tsx'
 import { PLAYBACK_STEP_UNITS, type PlaybackStepUnit } from '../../../model/events/event-display.ts'
-import type { PlaybackPace, PlaybackSpeed } from '../../../playback/playhead.ts'
+import type { CurrentSpeed, PlaybackSpeed } from '../../../playback/playhead.ts'
 
 /** A popover for choosing the speed, stepping, and running until a condition holds. It is not an ARIA menu, because it holds selects. */
 export function SpeedMenu(stepping: StepRowProps) {
@@ -40,7 +40,7 @@ export function SpeedMenu(stepping: StepRowProps) {
       {(close) => (
         <>
           <SpeedRow />
-          <PaceLine />
+          <SpeedLine />
           <StepRow {...stepping} />
           <RunUntilButtons onClose={close} />
         </>
@@ -51,7 +51,7 @@ export function SpeedMenu(stepping: StepRowProps) {
 
 /** Fixed playback speeds, in simulated seconds per real second. */
 const SPEEDS: readonly number[] = [0.001, 0.01, 0.05, 0.1, 0.5, 1, 10, 100]
-const TEMPOS: readonly { readonly factor: number; readonly label: string }[] = [
+const SPEED_FACTORS: readonly { readonly factor: number; readonly label: string }[] = [
   { factor: 0.25, label: '¼' },
   { factor: 0.5, label: '½' },
   { factor: 1, label: '1' },
@@ -59,9 +59,9 @@ const TEMPOS: readonly { readonly factor: number; readonly label: string }[] = [
   { factor: 4, label: '4' },
 ]
 
-/** Any other reason for the pace is a cue, which slows time down. */
-const PACE_WORDS: Partial<
-  Record<PlaybackPace['reason'], 'paused' | 'waiting' | 'held' | 'skipped' | 'idle'>
+/** Any other reason for the speed is a cue, which slows time down. */
+const REASON_WORDS: Partial<
+  Record<CurrentSpeed['reason'], 'paused' | 'waiting' | 'held' | 'skipped' | 'idle'>
 > = {
   paused: 'paused',
   'user-hold': 'waiting',
@@ -71,11 +71,13 @@ const PACE_WORDS: Partial<
   idle: 'idle',
 }
 
-/** Selects a fixed playback speed, or Auto and its tempo. */
+/** Selects a fixed playback speed, or Auto and its speed factor. */
 function SpeedRow() {
   const t = useT()
   const session = useSession()
-  const [tempo, choose] = useState(() => TEMPOS.findIndex(({ factor }) => factor === session.clock().tempo))
+  const [chosen, choose] = useState(() =>
+    SPEED_FACTORS.findIndex(({ factor }) => factor === session.clock().speedFactor),
+  )
   const choice = useApp(({ playback }) => playback.speed)
   return (
     <div className={styles.speed}>
@@ -94,25 +96,25 @@ function SpeedRow() {
         ))}
       </select>
       {choice === 'auto' && (
-        <span className={styles.tempo}>
+        <span className={styles.factor}>
           <button
             type="button"
             className={styles.small}
             aria-label={t('timeline.slower')}
-            disabled={tempo === 0}
-            onClick={() => change(tempo - 1)}
+            disabled={chosen === 0}
+            onClick={() => change(chosen - 1)}
           >
             −
           </button>
-          <span className={styles.tempoValue} title={t('timeline.tempo', { factor: labelOf(tempo) })}>
-            ×{labelOf(tempo)}
+          <span className={styles.factorValue} title={t('timeline.speedFactor', { factor: labelOf(chosen) })}>
+            ×{labelOf(chosen)}
           </span>
           <button
             type="button"
             className={styles.small}
             aria-label={t('timeline.faster')}
-            disabled={tempo === TEMPOS.length - 1}
-            onClick={() => change(tempo + 1)}
+            disabled={chosen === SPEED_FACTORS.length - 1}
+            onClick={() => change(chosen + 1)}
           >
             +
           </button>
@@ -123,20 +125,20 @@ function SpeedRow() {
 
   function change(to: number): void {
     choose(to)
-    session.setTempo(TEMPOS[to]?.factor ?? 1)
+    session.setSpeedFactor(SPEED_FACTORS[to]?.factor ?? 1)
   }
   function labelOf(i: number): string {
-    return TEMPOS[i]?.label ?? '1'
+    return SPEED_FACTORS[i]?.label ?? '1'
   }
 }
 
 /** Says what the Auto speed is doing with time just now. */
-function PaceLine() {
+function SpeedLine() {
   const t = useT('timeline')
-  const { speed, reason } = useApp(({ playback }) => playback.pace)
+  const { speed, reason } = useApp(({ playback }) => playback.current)
   return reason === 'fixed' ? null : (
-    <p className={styles.pace}>
-      {t(`pace ${PACE_WORDS[reason] ?? 'slowed'}`, { speed: formatPlaybackSpeed(speed) })}
+    <p className={styles.reason}>
+      {t(`speed ${REASON_WORDS[reason] ?? 'slowed'}`, { speed: formatPlaybackSpeed(speed) })}
     </p>
   )
 }

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 
 import type { Milestone } from '../../../model/activities/activity.ts'
 import { listActivityRows } from '../../../model/activities/rows.ts'
-import type { TimelineMarker } from '../../../model/frames/event-log.ts'
+import type { TimelineMarker } from '../../../model/frames/timeline-marker.ts'
 import { buildTrack } from './track.ts'
 
 const at = (time: number) => ({ id: time, at: time, seq: 0 })

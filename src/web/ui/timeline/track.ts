@@ -1,7 +1,7 @@
 import { sort } from 'd3'
 
 import type { ActivityRow } from '../../../model/activities/rows.ts'
-import type { TimelineMarker } from '../../../model/frames/event-log.ts'
+import type { TimelineMarker } from '../../../model/frames/timeline-marker.ts'
 import type { SimMicros } from '../../../model/position.ts'
 import { buildTimelineLaneSpans } from '../../../renderer/sequence/lanes.ts'
 import { findRowSymbol } from '../activities/row-symbol.ts'

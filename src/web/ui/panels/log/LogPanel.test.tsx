@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
 
-import type { EventLogEntry } from '../../../../model/frames/event-log.ts'
+import type { ServerLogLine } from '../../../../model/frames/server-log.ts'
 import { serverLogUpTo, createMemberIdReplacer } from './LogPanel.tsx'
 
-const line = (id: number, at: number, member: string): EventLogEntry => ({
+const line = (id: number, at: number, member: string): ServerLogLine => ({
   id,
   at,
   seq: 1,

@@ -9,19 +9,19 @@ import { formatLogFields } from '../../../../model/events/run-events.ts'
 import { formatSimTime, comparePos, type Pos } from '../../../../model/position.ts'
 import controls from '../../kit/controls.module.css'
 import styles from './LogPanel.module.css'
-import type { EventLogEntry } from '../../../../model/frames/event-log.ts'
+import type { ServerLogLine } from '../../../../model/frames/server-log.ts'
 
 const MAX_LINES = 300
 
 /** The "Server log" panel: the lines that one member, or all of them, have logged up to the playhead. */
 export function LogPanel() {
   const t = useT('panel')
-  const [moment, member, eventLog] = useApp(
-    (state) => [state.moment, state.view.serverLog, state.run.eventLog] as const,
+  const [moment, member, serverLogLines] = useApp(
+    (state) => [state.moment, state.view.serverLog, state.run.serverLogLines] as const,
   )
   const [names, setNames] = useState(false)
   const members = moment?.world.members ?? []
-  const lines = moment === null ? [] : serverLogUpTo(eventLog, moment.pos, member)
+  const lines = moment === null ? [] : serverLogUpTo(serverLogLines, moment.pos, member)
   const { scrollerRef, onScroll } = useStickToBottom(`${member} ${lines.at(-1)?.id}`)
   return (
     <section className={styles.panel} aria-label={t('server-log')}>
@@ -61,7 +61,7 @@ function ServerLog({
 }: {
   readonly members: readonly MemberView[]
   /** Log lines, oldest first. Only the most recent ones are rendered. */
-  readonly lines: readonly EventLogEntry[]
+  readonly lines: readonly ServerLogLine[]
   /** The member whose log is shown, or null for all members. */
   readonly member: Name | null
   readonly names: boolean
@@ -124,7 +124,7 @@ function Line({
   showsMember,
   replaceIds,
 }: {
-  readonly line: EventLogEntry
+  readonly line: ServerLogLine
   readonly showsMember: boolean
   readonly replaceIds: ((text: string) => string) | null
 }) {
@@ -161,11 +161,11 @@ function Line({
 
 /** Returns the server log lines up to `pos`, oldest first, for one member or (with null) for all. */
 export function serverLogUpTo(
-  eventLog: readonly EventLogEntry[],
+  serverLogLines: readonly ServerLogLine[],
   pos: Pos,
   member: Name | null,
-): readonly EventLogEntry[] {
-  return eventLog.filter(
+): readonly ServerLogLine[] {
+  return serverLogLines.filter(
     (event) => (member === null || event.member === member) && comparePos(event, pos) <= 0,
   )
 }

@@ -10,7 +10,7 @@ import controls from '../../kit/controls.module.css'
 import { getIndexBounds, listColumnIndexes } from './log-navigation.ts'
 import styles from './LogsControls.module.css'
 import { LogsTable } from './LogsTable.tsx'
-import { useReadingPace } from '../../shared/use-reading-pace.ts'
+import { useReadableValue } from '../../shared/use-readable-value.ts'
 import { readCapabilities } from '../../../session/capabilities.ts'
 
 /** The height of a button in the row of indexes, in pixels. */
@@ -38,7 +38,7 @@ export function LogsControls({
   const isScrolled = useApp(({ view }) => view.logsEnd !== null)
   useLogGestures(stage, items)
   const drawn = useMemo(() => ({ world, items }), [world, items])
-  const table = useReadingPace(drawn, isPlaying)
+  const table = useReadableValue(drawn, isPlaying)
   const firstIndex = listColumnIndexes(items)[0] ?? 0
   const hasOlder = isInteractive && firstIndex > getIndexBounds(world).first
   // On a narrow stage, the first row's power button is right below.

@@ -8,10 +8,10 @@ import { parseRecording } from '../../../model/recording/recording-parse.ts'
 import { type Recording, recordingToJson } from '../../../model/recording/recording.ts'
 import { type IdentifiedRun, type KeptRun, RUN_ORIGINS, type RunOrigin } from '../store/app-state.ts'
 import type { StorageScope } from '../store/browser-storage.ts'
-import { createWorkId, readStoredItems, type WorkKind } from './work-store.ts'
+import { createKeptId, readStoredItems, type KeptKind } from './kept-store.ts'
 
 export function identify(value: KeptRun): IdentifiedRun {
-  return { id: createWorkId(), value }
+  return { id: createKeptId(), value }
 }
 
 /** Returns a run in which the reader has not done anything. */
@@ -75,7 +75,7 @@ const STORED_RUN = v.object({
 /** A run with up to this many actions may be a stray click, and does not displace a longer one. */
 const FEW_ACTIONS = 2
 
-export const RUNS: WorkKind<KeptRun> = {
+export const RUNS: KeptKind<KeptRun> = {
   name: 'run',
   limit: 5,
   lasts: (run) => {

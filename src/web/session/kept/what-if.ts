@@ -7,7 +7,7 @@ import type { SessionParts } from '../session-parts.ts'
 import { createKeptRun } from './kept-run.ts'
 import type { IdentifiedRun, KeptWhatIf } from '../store/app-state.ts'
 import type { RunKeeper } from './run-keeper.ts'
-import { createWorkId } from './work-store.ts'
+import { createKeptId } from './kept-store.ts'
 
 /** Returns the run on screen with a change, set to play from its first difference. Null after it has shown an error. */
 export async function createWhatIfRun(
@@ -20,7 +20,7 @@ export async function createWhatIfRun(
   const { recording, seenTo, origin } = original.value
   // The new run or an error replaces it.
   notices.show('info', getTranslator(store.getState().view.lang)('whatIf.pending'))
-  const id = createWorkId()
+  const id = createKeptId()
   const response = run.reportIfError(
     await client.request({ kind: 'what-if', original: recording, change, seenTo, parkAs: id }),
   )

@@ -16,12 +16,12 @@ import {
 
 import { migratePageRef } from './page-names.ts'
 
-/** Raise it when the stored form of a run or a draft changes, and convert the earlier form in `migrateStoredWork`. */
-export const STORED_WORK_VERSION = 1
+/** Raise it when the stored form of a run or a draft changes, and convert the earlier form in `migrateKeptItem`. */
+export const KEPT_ITEM_VERSION = 1
 
 /** A run or a draft in browser storage. */
-export interface StoredWork {
-  readonly version: typeof STORED_WORK_VERSION
+export interface KeptItem {
+  readonly version: typeof KEPT_ITEM_VERSION
   readonly id: string
   /** The key of its copy in localStorage. */
   readonly copy: string
@@ -32,8 +32,8 @@ export interface StoredWork {
   readonly value: unknown
 }
 
-const STORED_WORK = object({
-  version: literal(STORED_WORK_VERSION),
+const KEPT_ITEM = object({
+  version: literal(KEPT_ITEM_VERSION),
   id: string(),
   copy: string(),
   savedAt: number(),
@@ -42,8 +42,8 @@ const STORED_WORK = object({
 })
 
 /** Returns a stored run or draft in today's form, or null if it is damaged or from a later release. */
-export function migrateStoredWork(json: unknown): StoredWork | null {
-  const parsed = safeParse(STORED_WORK, json)
+export function migrateKeptItem(json: unknown): KeptItem | null {
+  const parsed = safeParse(KEPT_ITEM, json)
   return parsed.success ? parsed.output : null
 }
 

@@ -1,6 +1,6 @@
 import { createStore } from 'zustand/vanilla'
 
-import { migrateStoredWork, type StoredWork, STORED_WORK_VERSION } from '../../../migrations/stored-work.ts'
+import { migrateKeptItem, type KeptItem, KEPT_ITEM_VERSION } from '../../../migrations/kept-items.ts'
 import {
   listStoredKeys,
   readStoredJson,
@@ -10,7 +10,7 @@ import {
 } from '../store/browser-storage.ts'
 
 /** One kind of the reader's work, such as runs or drafts. */
-export interface WorkKind<T> {
+export interface KeptKind<T> {
   /** Part of each storage key. */
   readonly name: string
   /** How long an item lasts: until a reload, until its tab closes, or beyond that. */
@@ -41,7 +41,7 @@ export interface Saved<T> {
 }
 
 /** `copy` is the key of its copy in localStorage. */
-type Item<T> = Saved<T> & Pick<StoredWork, 'copy'>
+type Item<T> = Saved<T> & Pick<KeptItem, 'copy'>
 
 /** An item whose latest version could not be stored. */
 export interface UnsavedItem {
@@ -51,9 +51,9 @@ export interface UnsavedItem {
 }
 
 /** The items that are not saved now, newest first. */
-export const unsavedWork = createStore<{ readonly items: readonly UnsavedItem[] }>(() => ({ items: [] }))
+export const unsavedItems = createStore<{ readonly items: readonly UnsavedItem[] }>(() => ({ items: [] }))
 
-export function createWorkId(): string {
+export function createKeptId(): string {
   return crypto.getRandomValues(new Uint32Array(2)).join('-')
 }
 
@@ -61,13 +61,13 @@ export function createWorkId(): string {
  * Keeps the last few items of one kind. A tab owns its items, in sessionStorage, and writes a copy of each to localStorage
  * for later tabs. Those read the copies but continue under keys of their own, so tabs never overwrite each other's work.
  */
-export class WorkStore<T> {
-  private readonly kind: WorkKind<T>
+export class KeptStore<T> {
+  private readonly kind: KeptKind<T>
   private readonly isPersistent: boolean
   private items: readonly Item<T>[]
 
   /** @param isPersistent If false, browser storage is neither read nor written. */
-  constructor(kind: WorkKind<T>, isPersistent: boolean) {
+  constructor(kind: KeptKind<T>, isPersistent: boolean) {
     this.kind = kind
     this.isPersistent = isPersistent
     this.items = this.read('tab')
@@ -86,7 +86,7 @@ export class WorkStore<T> {
       )
     return this.read('browser')
       .filter((item) => !isKnown(item))
-      .map(({ savedAt, isOutdated, value }) => ({ id: createWorkId(), savedAt, isOutdated, value }))
+      .map(({ savedAt, isOutdated, value }) => ({ id: createKeptId(), savedAt, isOutdated, value }))
   }
 
   /** Adds or updates an item, which becomes the newest. */
@@ -95,7 +95,7 @@ export class WorkStore<T> {
     const savedAt = Math.max(Date.now(), (this.items[0]?.savedAt ?? 0) + 1)
     const lasts = this.isPersistent ? this.kind.lasts(value) : 'page'
     const hasCopy = lasts === 'browser' && before !== undefined && this.ownsCopy(before)
-    const copy = hasCopy ? before.copy : createWorkId()
+    const copy = hasCopy ? before.copy : createKeptId()
     const item: Item<T> = { id, savedAt, isOutdated: false, value, copy }
     const all = [item, ...this.items.filter((other) => other !== before)]
     const surplus = this.listSurplus(all)
@@ -103,7 +103,7 @@ export class WorkStore<T> {
     for (const old of surplus) this.forget(old.id)
     if (lasts === 'page') return this.forget(id)
     const json = this.kind.toJson(value)
-    const stored: StoredWork = { version: STORED_WORK_VERSION, id, copy, savedAt, outdated: 0, value: json }
+    const stored: KeptItem = { version: KEPT_ITEM_VERSION, id, copy, savedAt, outdated: 0, value: json }
     const text = JSON.stringify(stored)
     const write = (scope: StorageScope, key: string): boolean =>
       writeMakingRoom(this.keyOf(key), text, scope, () => this.kind.listExpendable(value, scope))
@@ -127,22 +127,22 @@ export class WorkStore<T> {
 
   /** A duplicated tab inherits its items with their keys. The second of the two to save finds that the copy has changed. */
   private ownsCopy({ copy, savedAt }: Item<T>): boolean {
-    const stored = migrateStoredWork(readStoredJson(this.keyOf(copy)))
+    const stored = migrateKeptItem(readStoredJson(this.keyOf(copy)))
     return stored?.savedAt === savedAt || stored?.outdated === 1
   }
 
   private markOutdated(copy: string): void {
-    const stored = migrateStoredWork(readStoredJson(this.keyOf(copy)))
+    const stored = migrateKeptItem(readStoredJson(this.keyOf(copy)))
     if (stored?.outdated === 0)
       writeBrowserStorage(this.keyOf(copy), JSON.stringify({ ...stored, outdated: 1 }))
   }
 
   /** Lists an item among the unsaved ones, or with null takes it off that list. */
   private setUnsaved(id: string, toFile: UnsavedItem['toFile'] | null): void {
-    const { items } = unsavedWork.getState()
+    const { items } = unsavedItems.getState()
     const others = items.filter((item) => item.id !== id)
-    if (toFile !== null) unsavedWork.setState({ items: [{ kind: this.kind.name, id, toFile }, ...others] })
-    else if (others.length < items.length) unsavedWork.setState({ items: others })
+    if (toFile !== null) unsavedItems.setState({ items: [{ kind: this.kind.name, id, toFile }, ...others] })
+    else if (others.length < items.length) unsavedItems.setState({ items: others })
   }
 
   /** Removes an item from this tab's storage. */
@@ -186,14 +186,14 @@ export class WorkStore<T> {
  * @param except The ID or the copy of an item that need not be parsed.
  */
 export function readStoredItems<T>(
-  kind: WorkKind<T>,
+  kind: KeptKind<T>,
   scope: StorageScope,
   except?: string,
 ): readonly (Item<T> & { readonly key: string })[] {
   return listStoredKeys(toStorageKey(kind, ''), scope)
     .filter((key) => except === undefined || key !== toStorageKey(kind, except))
     .flatMap((key) => {
-      const stored = migrateStoredWork(readStoredJson(key, scope))
+      const stored = migrateKeptItem(readStoredJson(key, scope))
       const value = stored && kind.parse(stored.value)
       if (stored === null || value === null) return []
       const { id, savedAt, copy, outdated } = stored

@@ -24,7 +24,7 @@ import { DEFAULT_VIEW_STATE } from '../store/initial-state.ts'
 import type { UrlDestination } from '../url/url-destination.ts'
 import { pickUrlSettings } from '../url/url-keys.ts'
 import { createKeptRun, hasActions, identify, isKeptRunPrivate, RUNS } from './kept-run.ts'
-import { createWorkId, type Saved, WorkStore } from './work-store.ts'
+import { createKeptId, type Saved, KeptStore } from './kept-store.ts'
 
 /** The milliseconds after which a moved playhead is saved. An action is saved at once. */
 const SAVE_DELAY_MS = { playing: 5000, paused: 200 }
@@ -35,7 +35,7 @@ const SAVE_DELAY_MS = { playing: 5000, paused: 200 }
  */
 export class RunKeeper {
   private readonly parts: Omit<SessionParts, 'story'>
-  private readonly runs: WorkStore<KeptRun>
+  private readonly runs: KeptStore<KeptRun>
   /** The run that `AppState.kept` names, until the worker has loaded it. */
   private loading: IdentifiedRun | null = null
   /** The run that was set aside, and its version. It stays on screen until another has loaded. */
@@ -44,7 +44,7 @@ export class RunKeeper {
 
   constructor(parts: Omit<SessionParts, 'story'>, isPersistent: boolean) {
     this.parts = parts
-    this.runs = new WorkStore(RUNS, isPersistent)
+    this.runs = new KeptStore(RUNS, isPersistent)
     parts.store.subscribe(({ run, moment }, before) => {
       if (this.loading === null && (moment !== before.moment || run.seenTo !== before.run.seenTo))
         this.saveSoon()
@@ -125,13 +125,13 @@ export class RunKeeper {
       void this.parts.run.request({ kind: 'park', id: kept.id })
     this.loading = null
     this.aside = { kept, version: run.version }
-    this.name(createWorkId(), 'page')
+    this.name(createKeptId(), 'page')
   }
 
   /** Makes the page's run a run of the playground. */
   adopt(origin: RunOrigin): void {
     this.aside = null
-    this.name(createWorkId(), origin)
+    this.name(createKeptId(), origin)
     this.save()
   }
 
@@ -162,7 +162,7 @@ export class RunKeeper {
     const losesWork = (hasActions(before) && !hasActions(run)) || (kept.whatIf !== undefined && isOtherSetup)
     // A loaded run must not be saved over the work that it has replaced, or that the reader has canceled opening.
     if (reason === 'load' && (losesWork || before.recording === null))
-      this.name(createWorkId(), kept.origin === 'own' || kept.origin === 'link' ? 'new' : kept.origin)
+      this.name(createKeptId(), kept.origin === 'own' || kept.origin === 'link' ? 'new' : kept.origin)
     this.save()
     if (reason === 'undo') void this.restoreReport()
   }
