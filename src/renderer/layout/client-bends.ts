@@ -1,5 +1,5 @@
 /** Bends the way from a client to a member, so that it does not seem to lead through another one. */
-import { cross, least, range, sum } from 'd3'
+import { cross, range, sort, sum } from 'd3'
 
 import type { Name } from '../../model/name.ts'
 import {
@@ -15,8 +15,10 @@ import { MemoCache } from '../graphics/memo-cache.ts'
 import { DISC_RADIUS } from './layout-constraints.ts'
 import type { StageLayout } from './layout.ts'
 
-/** The control points that are tried, in lengths of the straight line: along it, and to either side of it. */
-const CONTROLS = cross([0.5, 0.3, 0.7, 0.1, 0.9], range(-0.7, 0.71, 0.1))
+/** The control points that are tried, in lengths of the straight line: along it, and to either side of it. The least bent is first. */
+const CONTROLS = sort(cross([0.5, 0.3, 0.7, 0.1, 0.9], range(-0.7, 0.71, 0.1)), ([along, aside]) =>
+  Math.hypot(along - 0.5, aside),
+)
 /** The shares of a curve at which it is tested. */
 const SAMPLES = range(0.05, 1, 0.05)
 /** The distance that a curve would like to keep from a disc, in multiples of the minimum font size. */
@@ -47,13 +49,16 @@ export function findClientBend(layout: StageLayout, index: number, to: Name): Po
         const depth = DISC_RADIUS * k - distance(point, center)
         return Math.max(0, depth + CLEARANCE_EMS * minFontSize) + COST.blocked * Math.max(0, depth)
       })
-    const controls = CONTROLS.map(([along, aside]) => {
+    let best = { control: middle, cost: Infinity }
+    for (const [along, aside] of CONTROLS) {
       const { x, y } = lerpPoint(from, member, along)
-      return { x: x + aside * (from.y - member.y), y: y + aside * (member.x - from.x) }
-    })
-    const costOf = (control: Point): number =>
-      COST.bend * distance(control, middle) +
-      sum(SAMPLES, (share) => costAt(pointOnCurve(from, control, member, share)))
-    return least(controls, costOf) ?? middle
+      const control = { x: x + aside * (from.y - member.y), y: y + aside * (member.x - from.x) }
+      let cost = COST.bend * distance(control, middle)
+      // This runs in the frame of a reader's first write, so a curve is dropped as soon as it cannot be the best.
+      for (const share of SAMPLES)
+        if (cost < best.cost) cost += costAt(pointOnCurve(from, control, member, share))
+      if (cost < best.cost) best = { control, cost }
+    }
+    return best.control
   })
 }
