@@ -11,7 +11,7 @@ import { type Pos, type SimMicros, comparePos, formatPos } from '../position.ts'
 export const RECORDING_VERSION = 7
 
 /** The version of etcdscope. Links record which version created them. */
-export const ETCDSCOPE_VERSION = '2.0.0'
+export const ETCDSCOPE_VERSION = '3.0.0'
 
 /**
  * The seed, config and inputs that determine a run, bit for bit. Invariant: inputs are sorted by position. Each runs
