@@ -180,6 +180,9 @@ test('search finds glossary terms and error messages', async () => {
   expect(page.getByRole('button', { name: /^tombstone ?glossary/ })).toBeVisible()
   await search(page, 'zookeeper')
   expect(readStatuses(page)).toContain('No results')
+  await search(page, 'tombstone zookeeper')
+  expect(readStatuses(page)).toContain('These are the nearest results')
+  expect(page.getByRole('button', { name: /^tombstone ?glossary/ })).toBeVisible()
 
   // A glossary term opens the step that shows it.
   await search(page, 'heartbeat')

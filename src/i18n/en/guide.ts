@@ -148,6 +148,7 @@ export const guide = {
 
 export const search = {
   nothing: 'No results. Try other words.',
+  nearest: 'No exact match. These are the nearest results.',
   found: (p: { n: number }) => pluralize(p.n, '1 result', `${p.n} results`),
   exercise: 'exercise',
   playlist: 'playlist',

@@ -139,6 +139,7 @@ export const guide: Catalog<'guide'> = {
 
 export const search: Catalog<'search'> = {
   nothing: '没有结果，换个词试试。',
+  nearest: '没有完全匹配的结果，以下是最接近的内容。',
   found: (p) => `找到 ${p.n} 个`,
   exercise: '练习',
   playlist: '播放列表',

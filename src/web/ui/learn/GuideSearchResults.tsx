@@ -28,10 +28,12 @@ export function GuideSearchResults({ query, guide }: { readonly query: string; r
     () => createGuideSearch(searched, getLanguagePack(searched.lang).glossary),
     [searched],
   )
-  const hits = useMemo(() => search(deferredQuery), [search, deferredQuery])
+  const { hits, isApproximate } = useMemo(() => search(deferredQuery), [search, deferredQuery])
   return (
     <section className={styles.results}>
-      <p role="status">{hits.length > 0 ? t('found', { n: hits.length }) : t('nothing')}</p>
+      <p role="status">
+        {hits.length === 0 ? t('nothing') : isApproximate ? t('nearest') : t('found', { n: hits.length })}
+      </p>
       <ul>
         {hits.map((hit) => (
           <SearchHitRow

@@ -1,19 +1,23 @@
+import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 
-import type { Lang } from '../../../base/lang.ts'
+import { detectLang, type Lang } from '../../../base/lang.ts'
 import { readGuide } from '../../../node/read-guide.ts'
-import { isArticleFigure } from '../../../story/story-ref.ts'
+import { ARTICLE_PAGE, isArticleFigure } from '../../../story/story-ref.ts'
 import { getLanguagePack } from '../../../i18n/translator.ts'
-import { listTeacherPages } from '../../../story/guide/guide.ts'
 import { getUnplayedText, listPassages } from '../../../story/guide/passages.ts'
-import { createGuideSearch } from './search-guide.ts'
+import { createGuideSearch, type SearchHit } from './search-guide.ts'
 import { listIndexTerms, splitAtMatches } from './search-terms.ts'
 
 const createSearch = (lang: Lang) => createGuideSearch(readGuide(lang), getLanguagePack(lang).glossary)
 const SEARCHES = { en: createSearch('en'), zh: createSearch('zh') }
 
+/** Returns a function that lists a query's matches. The nearest results do not count as matches. */
 function searchIn(lang: Lang): (query: string) => readonly string[] {
-  return (query) => SEARCHES[lang](query).map(({ kind, id }) => `${kind} ${id}`)
+  return (query) => {
+    const { hits, isApproximate } = SEARCHES[lang](query)
+    return isApproximate ? [] : hits.map(({ kind, id }) => `${kind} ${id}`)
+  }
 }
 
 const [en, zh] = [searchIn('en'), searchIn('zh')]
@@ -28,12 +32,12 @@ describe.each([
   ['en', en],
   ['zh', zh],
 ] as const)('in %s', (lang, search) => {
-  test('a page’s title finds it among the first three results, unless it is a figure or for teachers', () => {
+  test('a page’s title finds it among the first three results, unless it is a figure or on the Teach page', () => {
     const guide = readGuide(lang)
     const missed = [...guide.cards.values()].filter(
       ({ name, title }) =>
         search(title).slice(0, 3).includes(`page ${name}`) ===
-        (isArticleFigure(name) || listTeacherPages(guide).includes(name)),
+        (isArticleFigure(name) || guide.groups.at(-1)!.links.some((link) => link.name === name)),
     )
     expect(missed.map(({ title }) => title)).toEqual([])
   })
@@ -48,6 +52,64 @@ test('an unfinished word and a typo still match', () => {
   expect(en('defrag')).toContain('term defragmentation')
   expect(en('tombstome')).toContain('term tombstone')
   for (const word of ['compactio', 'compction']) expect(en(word)).toContain('term compaction')
+  expect(en('leder election')[0]).toBe('page leader-election')
+})
+
+test('a short word is neither completed nor corrected', () => {
+  expect(SEARCHES.en('AP').hits).toEqual([])
+  expect(en('quorum AP majority')).toEqual(en('quorum majority'))
+  expect(en('CAS')).toEqual([])
+})
+
+test.each([
+  ['en', 'tombstone zookeeper', 'tombstone'],
+  ['en', 'leedar', 'leader'],
+  ['zh', '墓碑 苹果', 'tombstone'],
+] as const)('in %s, "%s" has no match, and offers the nearest results', (lang, query, id) => {
+  const { hits, isApproximate } = SEARCHES[lang](query)
+  expect(isApproximate).toBe(true)
+  expect(hits.map((hit) => hit.id)).toContain(id)
+})
+
+describe('plain questions', () => {
+  /**
+   * The questions and their right answers are model-labelled. The search's options were chosen on the set `tuning`, and
+   * the set `fresh` was written afterward.
+   */
+  const questions = readFileSync(new URL('search-questions.tsv', import.meta.url), 'utf8')
+    .trim()
+    .split('\n')
+    .slice(1)
+    .map((line) => {
+      const [set, question, answers] = line.split('\t') as [string, string, string]
+      return { set, question, answers: answers.split(' ') }
+    })
+  const sections = listPassages(readGuide('en').cards.get(ARTICLE_PAGE)!).map(({ heading }) =>
+    heading === null ? ARTICLE_PAGE : `${ARTICLE_PAGE}#${heading.id}`,
+  )
+  const getName = (hit: SearchHit): string =>
+    hit.kind === 'term' ? `term:${hit.id}` : hit.id === ARTICLE_PAGE ? sections[hit.passage]! : hit.id
+
+  test('every answer exists', () => {
+    const terms = Object.keys(getLanguagePack('en').glossary).map((id) => `term:${id}`)
+    const known = new Set([...readGuide('en').cards.keys(), ...sections, ...terms])
+    expect(questions.flatMap(({ answers }) => answers).filter((name) => !known.has(name))).toEqual([])
+  })
+
+  // These are the measured levels, so many questions still miss. The nearest results count, since the reader sees them.
+  test.each([{ set: 'tuning', total: 60, first: 40, firstThree: 50 }])(
+    'of $total in the set $set, $first are answered first, and $firstThree in the first three',
+    (level) => {
+      const ranks = questions
+        .filter(({ set }) => set === level.set)
+        .map(({ question, answers }) =>
+          SEARCHES[detectLang(question)](question).hits.findIndex((hit) => answers.includes(getName(hit))),
+        )
+      expect(ranks).toHaveLength(level.total)
+      expect(ranks.filter((rank) => rank === 0).length).toBeGreaterThanOrEqual(level.first)
+      expect(ranks.filter((rank) => rank >= 0 && rank < 3).length).toBeGreaterThanOrEqual(level.firstThree)
+    },
+  )
 })
 
 test.each([
@@ -101,7 +163,7 @@ test.each([
   ['en', 'difference between .snap and db', /^If you look into a real data directory/],
   ['zh', '.snap 文件是不是备份', /\.snap.*备份/],
 ] as const)('in %s, "%s" finds a paragraph of the article’s section on snapshots', (lang, query, text) => {
-  const hit = SEARCHES[lang](query).find(({ id }) => id === 'how-etcd-works')
+  const hit = SEARCHES[lang](query).hits.find(({ id }) => id === 'how-etcd-works')
   const passages = listPassages(readGuide(lang).cards.get('how-etcd-works')!)
   const passage = hit?.kind === 'page' ? passages[hit.passage] : undefined
   expect(passage?.heading?.id).toBe('section-6-2')
@@ -109,7 +171,7 @@ test.each([
 })
 
 test('a story is one result, which is its start if the title matches', () => {
-  const find = (query: string) => SEARCHES.en(query).filter(({ id }) => id === 'space-quota')
+  const find = (query: string) => SEARCHES.en(query).hits.filter(({ id }) => id === 'space-quota')
   expect(find('database space exceeded')).toMatchObject([{ passage: 0 }])
   expect(find('prevent a recurrence')).toMatchObject([{ passage: 3, terms: ['prevent', 'recurr'] }])
 })

@@ -1,11 +1,12 @@
-import { group as groupBy } from 'd3'
-import MiniSearch, { type Query, type SearchResult } from 'minisearch'
+import { group as groupBy, rollup } from 'd3'
+import MiniSearch, { type SearchOptions, type SearchResult } from 'minisearch'
 
+import { defined } from '../../../base/assert.ts'
 import { detectLang, type Lang } from '../../../base/lang.ts'
-import { listTeacherPages, type Guide } from '../../../story/guide/guide.ts'
+import { getPlaylistLinks, listLessons, listTeacherPages, type Guide } from '../../../story/guide/guide.ts'
 import { getUnplayedText, listPassages } from '../../../story/guide/passages.ts'
 import type { GlossaryTermId } from '../../../story/guide/terms.ts'
-import { isArticle, isArticleFigure } from '../../../story/story-ref.ts'
+import { ARTICLE_PAGE, isArticle, isArticleFigure, LECTURE_PAGE } from '../../../story/story-ref.ts'
 import { listIndexTerms, parseQuery, toTerms } from './search-terms.ts'
 
 /** A passage of a guide page, by the page's name and an index into `listPassages`, or a glossary entry. */
@@ -20,14 +21,26 @@ export type SearchHit = SearchTarget & {
   readonly terms: readonly string[]
 }
 
+export interface SearchAnswer {
+  /** The best match comes first. */
+  readonly hits: readonly SearchHit[]
+  /** True if the guide lacks too many of the query's words, so that the hits are only the nearest ones. */
+  readonly isApproximate: boolean
+}
+
+/** The text behind one result: a story, a section of an article, or a glossary entry. */
 interface SearchDocument {
-  readonly target: SearchTarget
-  /** Documents with the same group make one result. A story is one, and so is each section of an article. */
-  readonly group: string
   readonly title: string
-  readonly paragraphs: readonly string[]
+  /** The paragraphs of a passage share one `target`, and `index` is their position in it. */
+  readonly paragraphs: readonly {
+    readonly target: SearchTarget
+    readonly index: number
+    readonly text: string
+  }[]
   /** A query that is one of these finds it first: the names of a glossary entry's concept, or a page's title. */
   readonly names: readonly string[]
+  /** The factor by which its score is multiplied. */
+  readonly boost: number
 }
 
 type SearchableGlossary = Readonly<
@@ -39,77 +52,93 @@ type SearchableGlossary = Readonly<
 
 const MAX_HITS = 10
 
-/** Indexes the passages of a guide, and a glossary. Returns a function that searches them, best match first. */
+/**
+ * Score factors. The course is the article, the lessons, the lecture's scenes and the glossary. The asides are the pages on
+ * bugs and Kubernetes, which use the same words, but seldom answer a general question.
+ */
+const BOOSTS = { course: 1.5, other: 1, aside: 0.7 }
+
+/**
+ * Completes or corrects an unknown word. `fuzzy` is the share of its letters that may be wrong. A short word is left alone,
+ * because it is often an abbreviation, such as "AP", and resembles too many others.
+ */
+const TYPO: SearchOptions = { prefix: ({ length }) => length > 3, fuzzy: ({ length }) => length > 3 && 0.2 }
+/** Corrects more freely, for the nearest results. */
+const GUESS: SearchOptions = { prefix: ({ length }) => length > 2, fuzzy: ({ length }) => length > 3 && 0.3 }
+
+/** Indexes the pages of a guide, and a glossary. Returns a function that searches them. */
 export function createGuideSearch(
   guide: Guide,
   glossary: SearchableGlossary,
-): (query: string) => readonly SearchHit[] {
+): (query: string) => SearchAnswer {
   const documents = listDocuments(guide, glossary)
-  const paragraphs = documents.flatMap((document) =>
-    document.paragraphs.map((text, index) => ({ document, index, terms: listIndexTerms(text) })),
-  )
+  const paragraphs = documents
+    .flatMap((one, document) => one.paragraphs.map((paragraph) => ({ ...paragraph, document })))
+    .map((one, id) => ({ ...one, id, terms: listIndexTerms(one.text) }))
   const byDocument = groupBy(paragraphs, ({ document }) => document)
-  // One index ranks the passages, and the other picks the paragraph to show from each.
-  const passageIndex = createIndex(
-    documents.map((one) => ({
-      title: listIndexTerms(one.title),
-      text: byDocument.get(one)?.flatMap(({ terms }) => terms) ?? [],
+  // One index ranks the documents, and the other picks the paragraph to show from each.
+  const documentIndex = createIndex(
+    documents.map(({ title }, id) => ({
+      title: listIndexTerms(title),
+      text: byDocument.get(id)?.flatMap(({ terms }) => terms) ?? [],
     })),
   )
   const paragraphIndex = createIndex(paragraphs.map(({ terms }) => ({ text: terms })))
-  // A stem is too short to complete or correct a word: "electio" is no prefix of "elect".
-  const allText = documents.flatMap(({ title, paragraphs: own }) => [title, ...own]).join(' ')
-  const wordIndex = createIndex([{ text: [...new Set(allText.toLowerCase().match(/[a-z]+/g))] }])
-  const names = documents.flatMap((document) =>
-    document.names.map((name) => ({ document, name, terms: parseQuery(name).terms })),
+  const names = documents.flatMap((document, id) =>
+    document.names.map((name) => ({ id, document, name, terms: parseQuery(name).terms })),
   )
+  const correct = createCorrector([
+    ...documents.map(({ title }) => title),
+    ...paragraphs.map(({ text }) => text),
+  ])
+  const occurs = (term: string): boolean => documentIndex.search(term).length > 0
+  const listTerms = (words: readonly string[], options: SearchOptions): string[] =>
+    toTerms(words.map((word) => (toTerms([word]).some(occurs) ? word : correct(word, options))))
+
   return (text) => {
-    const { words, terms, compounds } = parseQuery(text)
-    const extras = [...compounds, ...translate(terms, names, guide.lang)]
-    const query = buildQuery(words, extras, { passageIndex, wordIndex })
-    if (query === null) return []
-    const best = new Map<string, SearchDocument>()
-    for (const { document, terms: own } of names)
-      if (own.join(' ') === terms.join(' ')) best.set(document.group, document)
-    for (const result of passageIndex.search(query)) {
-      const document = documents[Number(result.id)]
-      if (document === undefined || best.has(document.group)) continue
-      // A story that is found by its title opens at its start.
-      const first = documents.find(({ group }) => group === document.group) ?? document
-      best.set(document.group, isTitleMatch(result) ? first : document)
-      if (best.size >= MAX_HITS) break
-    }
+    const { words, compounds } = parseQuery(text)
+    const typed = listTerms(words, TYPO)
+    const isApproximate = typed.filter(occurs).length <= words.length / 2
+    const terms = isApproximate ? listTerms(words, GUESS) : typed
+    const query = { queries: [...new Set([...terms, ...compounds, ...translate(terms, names, guide.lang)])] }
+    const named = names.filter((name) => name.terms.join(' ') === terms.join(' '))
+    const results = documentIndex.search(query, { boostDocument: (id: number) => documents[id]?.boost ?? 1 })
+    const ranked = new Set([...named.map(({ id }) => id), ...results.map(({ id }) => Number(id))])
     const matches = paragraphIndex.search(query)
-    return [...best.values()].map((document) => {
-      const match = matches.find(({ id }) => paragraphs[Number(id)]?.document === document)
-      const paragraph = paragraphs[Number(match?.id)]?.index ?? 0
-      return { ...document.target, paragraph, terms: match?.terms ?? [] }
+    const hits = [...ranked].slice(0, MAX_HITS).map((document) => {
+      // A story that is found by its title opens at its start.
+      const isStart = results.some((result) => result.id === document && isTitleMatch(result))
+      const all = byDocument.get(document) ?? []
+      const own = all.filter(({ target }) => !isStart || target === all[0]?.target)
+      const match = matches.find(({ id }) => own.some((one) => one.id === id))
+      const { target, index } = defined(
+        own.find(({ id }) => id === match?.id) ?? own[0],
+        'a document has a paragraph',
+      )
+      return { ...target, paragraph: index, terms: match?.terms ?? [] }
     })
+    return { hits, isApproximate }
   }
 }
 
 /**
- * Returns the query for a question's words. Null unless the guide has most of them, because the question is then about
- * something else.
- * @param extras Terms that count only if the guide has them exactly.
+ * Returns a function that replaces a word with the most common similar one in these texts, if there is any. It
+ * compares whole words, because "electio" is no prefix of the stem "elect".
  */
-function buildQuery(
-  words: readonly string[],
-  extras: readonly string[],
-  { passageIndex, wordIndex }: Readonly<Record<'passageIndex' | 'wordIndex', MiniSearch>>,
-): Query | null {
-  const occurs = (query: Query): boolean => passageIndex.search(query).length > 0
-  const found = words
-    .map((word, i): Query => {
-      const [term = word] = toTerms([word])
-      if (occurs(term)) return term
-      // An unknown word may have a typo, and the last one may be unfinished.
-      const prefix = i === words.length - 1
-      const [similar] = wordIndex.search(word, { prefix, fuzzy: word.length > 5 && 1 })
-      return { queries: [{ queries: [term], prefix }, ...new Set(toTerms(similar?.terms ?? []))] }
-    })
-    .filter(occurs)
-  return found.length > words.length / 2 ? { queries: [...new Set([...found, ...extras])] } : null
+function createCorrector(texts: readonly string[]): (word: string, options: SearchOptions) => string {
+  const counts = rollup(
+    texts
+      .join(' ')
+      .toLowerCase()
+      .match(/[a-z]+/g) ?? [],
+    ({ length }) => length,
+    (word) => word,
+  )
+  const index = createIndex([...counts.keys()].map((word) => ({ text: [word] })))
+  return (word, options) => {
+    const [similar] = index.search(word, { ...options, boostDocument: (_, term) => counts.get(term) ?? 1 })
+    return similar?.terms[0] ?? word
+  }
 }
 
 /** Returns the guide's own terms for the concepts that a question names in another language, as Chinese questions often do. */
@@ -124,28 +153,41 @@ function translate(
 }
 
 function listDocuments(guide: Guide, glossary: SearchableGlossary): readonly SearchDocument[] {
-  const hidden = listTeacherPages(guide)
+  const course = [
+    ARTICLE_PAGE,
+    ...[...listLessons(guide), ...getPlaylistLinks(guide, LECTURE_PAGE)].map(({ name }) => name),
+  ]
+  const hidden = listTeacherPages(guide).filter((name) => !course.includes(name))
   const pages = [...guide.cards.values()].filter(
     ({ name }) => !isArticleFigure(name) && !hidden.includes(name),
   )
   return [
     ...Object.entries(glossary).map(([id, { term, definition, forms }]) => ({
-      target: { kind: 'term', id: id as GlossaryTermId } as const,
-      group: `term ${id}`,
       title: term,
-      paragraphs: [definition],
+      paragraphs: [
+        { target: { kind: 'term', id: id as GlossaryTermId } as const, index: 0, text: definition },
+      ],
       // A term may have a second name in parentheses.
       names: [...term.split(/[()（）]/), ...forms].filter((name) => parseQuery(name).terms.length > 0),
+      boost: BOOSTS.course,
     })),
-    ...pages.flatMap((page) =>
-      listPassages(page).map(({ heading, paragraphs }, passage) => ({
-        target: { kind: 'page', id: page.name, passage } as const,
-        group: isArticle(page.name) ? `${page.name} ${passage}` : page.name,
-        title: heading?.text ?? page.title,
-        paragraphs: paragraphs.map(getUnplayedText),
-        names: passage === 0 ? [page.title] : [],
-      })),
-    ),
+    ...pages.flatMap((page) => {
+      const { name, title } = page
+      const boost =
+        BOOSTS[course.includes(name) ? 'course' : /^(bug|kubernetes)/.test(name) ? 'aside' : 'other']
+      const passages = listPassages(page).map(({ heading, paragraphs }, passage) => {
+        const target = { kind: 'page', id: name, passage } as const
+        return {
+          title: heading?.text ?? title,
+          paragraphs: paragraphs.map((one, index) => ({ target, index, text: getUnplayedText(one) })),
+          names: passage === 0 ? [title] : [],
+          boost,
+        }
+      })
+      return isArticle(name)
+        ? passages
+        : [{ title, paragraphs: passages.flatMap((one) => one.paragraphs), names: [title], boost }]
+    }),
   ].filter(({ paragraphs }) => paragraphs.length > 0)
 }
 
