@@ -15,6 +15,7 @@ import type * as standalone from './en/standalone.ts'
 import type * as clients from './en/clients.ts'
 import type * as dialogs from './en/dialogs.ts'
 import type * as panels from './en/panels.ts'
+import type * as search from './en/search.ts'
 import type * as staticPages from './en/static-pages.ts'
 import type * as tour from './en/tour.ts'
 import type * as views from './en/views.ts'
@@ -44,7 +45,7 @@ export type StartupCatalogs = typeof guide &
   typeof panels &
   typeof tour &
   typeof views
-type LazyCatalogs = typeof clients & typeof staticPages
+type LazyCatalogs = typeof clients & typeof search & typeof staticPages
 
 /** The English catalogs by name. A feature adds its own with `declare module`. */
 export interface Catalogs extends StartupCatalogs, LazyCatalogs {}

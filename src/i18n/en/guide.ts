@@ -1,4 +1,4 @@
-import { formatList, pluralize } from './phrases.ts'
+import { formatList } from './phrases.ts'
 
 export const guide = {
   title: 'How etcd works',
@@ -144,18 +144,6 @@ export const guide = {
   nextExercise: 'Next exercise',
   yourName: 'Your name',
   nameFirst: 'enter your name first',
-}
-
-export const search = {
-  nothing: 'No results. Try other words.',
-  nearest: 'No exact match. These are the nearest results.',
-  found: (p: { n: number }) => pluralize(p.n, '1 result', `${p.n} results`),
-  exercise: 'exercise',
-  playlist: 'playlist',
-  bug: 'known bug',
-  term: 'glossary',
-  playAnswer: 'See it happen',
-  seeIt: (p: { title: string }) => `See it happen: ${p.title}`,
 }
 
 export const teach = {

@@ -137,18 +137,6 @@ export const guide: Catalog<'guide'> = {
   nameFirst: '请先填写你的名字',
 }
 
-export const search: Catalog<'search'> = {
-  nothing: '没有结果，换个词试试。',
-  nearest: '没有完全匹配的结果，以下是最接近的内容。',
-  found: (p) => `找到 ${p.n} 个`,
-  exercise: '练习',
-  playlist: '播放列表',
-  bug: '已知 bug',
-  term: '术语',
-  playAnswer: '看演示',
-  seeIt: (p) => `看演示：${p.title}`,
-}
-
 export const teach: Catalog<'teach'> = {
   title: '用运行中的集群来教学',
   intro: '讲课、布置作业、批改。学生只需要一个链接。',

@@ -50,6 +50,7 @@ export function GuideSearchResults({ query, guide }: { readonly query: string; r
 /** One search result as a list item. It is in the page's language, whatever the query's is. */
 function SearchHitRow({ hit, guide }: { readonly hit: SearchHit; readonly guide: Guide }) {
   const t = useT()
+  const tSearch = useT('search')
   const session = useSession()
   const card = hit.kind === 'page' ? guide.cards.get(hit.id) : undefined
   const passages = useMemo(() => (card === undefined ? [] : listPassages(card)), [card])
@@ -67,11 +68,11 @@ function SearchHitRow({ hit, guide }: { readonly hit: SearchHit; readonly guide:
     return (
       <ResultRow
         id={`term ${hit.id}`}
-        note={<small>{t('search.term')}</small>}
+        note={<small>{tSearch('term')}</small>}
         title={term}
         text={definition}
         terms={hit.terms}
-        link={demo === null ? '' : t('search.seeIt', { title: getStoryTitle(demo.source, guide) })}
+        link={demo === null ? '' : tSearch('seeIt', { title: getStoryTitle(demo.source, guide) })}
         opens={demo === null ? null : () => session.lookUp(demo.source, demo.step, {})}
       />
     )
@@ -92,13 +93,15 @@ function SearchHitRow({ hit, guide }: { readonly hit: SearchHit; readonly guide:
   const open = () => session.lookUp(source, step, paragraph?.place ?? {})
   if (isFaqEntry(name))
     return (
-      <ResultRow {...row} note={<small>{t('guide.faq')}</small>} link={t('search.playAnswer')} opens={open} />
+      <ResultRow {...row} note={<small>{t('guide.faq')}</small>} link={tSearch('playAnswer')} opens={open} />
     )
   const kind = card.links !== null ? 'playlist' : name.startsWith('bug-') ? 'bug' : source.kind
   const label =
     kind === 'demo'
       ? t('showMe.title')
-      : t(kind === 'exercise' || kind === 'playlist' || kind === 'bug' ? `search.${kind}` : `guide.${kind}`)
+      : kind === 'exercise' || kind === 'playlist' || kind === 'bug'
+        ? tSearch(kind)
+        : t(`guide.${kind}`)
   const note = step === 0 ? label : `${label} · ${t('guide.atStep', { n: step + 1 })}`
   return <ResultRow {...row} note={<StoryStatus source={source} note={note} />} opens={open} />
 }
