@@ -97,19 +97,19 @@ describe('plain questions', () => {
   })
 
   // These are the measured levels, so many questions still miss. The nearest results count, since the reader sees them.
-  test.each([{ set: 'tuning', total: 60, first: 40, firstThree: 50 }])(
-    'of $total in the set $set, $first are answered first, and $firstThree in the first three',
-    (level) => {
-      const ranks = questions
-        .filter(({ set }) => set === level.set)
-        .map(({ question, answers }) =>
-          SEARCHES[detectLang(question)](question).hits.findIndex((hit) => answers.includes(getName(hit))),
-        )
-      expect(ranks).toHaveLength(level.total)
-      expect(ranks.filter((rank) => rank === 0).length).toBeGreaterThanOrEqual(level.first)
-      expect(ranks.filter((rank) => rank >= 0 && rank < 3).length).toBeGreaterThanOrEqual(level.firstThree)
-    },
-  )
+  test.each([
+    { set: 'tuning', total: 60, first: 40, firstThree: 50 },
+    { set: 'fresh', total: 20, first: 13, firstThree: 14 },
+  ])('of $total in the set $set, $first are answered first, and $firstThree in the first three', (level) => {
+    const ranks = questions
+      .filter(({ set }) => set === level.set)
+      .map(({ question, answers }) =>
+        SEARCHES[detectLang(question)](question).hits.findIndex((hit) => answers.includes(getName(hit))),
+      )
+    expect(ranks).toHaveLength(level.total)
+    expect(ranks.filter((rank) => rank === 0).length).toBeGreaterThanOrEqual(level.first)
+    expect(ranks.filter((rank) => rank >= 0 && rank < 3).length).toBeGreaterThanOrEqual(level.firstThree)
+  })
 })
 
 test.each([

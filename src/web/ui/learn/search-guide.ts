@@ -1,4 +1,4 @@
-import { group as groupBy, rollup } from 'd3'
+import { group as groupBy } from 'd3'
 import MiniSearch, { type SearchOptions, type SearchResult } from 'minisearch'
 
 import { defined } from '../../../base/assert.ts'
@@ -126,17 +126,14 @@ export function createGuideSearch(
  * compares whole words, because "electio" is no prefix of the stem "elect".
  */
 function createCorrector(texts: readonly string[]): (word: string, options: SearchOptions) => string {
-  const counts = rollup(
-    texts
-      .join(' ')
-      .toLowerCase()
-      .match(/[a-z]+/g) ?? [],
-    ({ length }) => length,
-    (word) => word,
-  )
-  const index = createIndex([...counts.keys()].map((word) => ({ text: [word] })))
+  const text = texts.join(' ').toLowerCase()
+  const uses = groupBy(text.match(/[a-z]+/g) ?? [], (word) => word)
+  const index = createIndex([...uses.keys()].map((word) => ({ text: [word] })))
   return (word, options) => {
-    const [similar] = index.search(word, { ...options, boostDocument: (_, term) => counts.get(term) ?? 1 })
+    const [similar] = index.search(word, {
+      ...options,
+      boostDocument: (_, term) => uses.get(term)?.length ?? 1,
+    })
     return similar?.terms[0] ?? word
   }
 }
