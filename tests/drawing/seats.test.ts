@@ -1,11 +1,11 @@
-import { least, pairs, range } from 'd3'
+import { extent, least, pairs, range, scaleLinear } from 'd3'
 import { expect, test } from 'vitest'
 
 import { Rng } from '../../src/base/rng.ts'
 import { DEFAULT_RECORDING } from '../../src/model/recording/default-recordings.ts'
 import type { Recording } from '../../src/model/recording/recording.ts'
 import type { Input } from '../../src/model/input/input.ts'
-import { boxCenter, distance } from '../../src/renderer/graphics/geometry.ts'
+import { boxCenter, distance, type Point } from '../../src/renderer/graphics/geometry.ts'
 import { listDrawnItems } from '../../src/renderer/graphics/mark.ts'
 import { samplePlayback } from '../support/playback-samples.ts'
 import { coveringSeeds } from '../support/seeds.ts'
@@ -36,6 +36,14 @@ function createRun(seed: number): Recording {
   }
 }
 
+/** Returns the seats as shares of the ring's width and height, since a ring also stretches to make room for a newcomer. */
+function toPlacesOnRing(seats: ReadonlyMap<string, Point>): ReadonlyMap<string, Point> {
+  const toShare = (axis: keyof Point) =>
+    scaleLinear(extent(seats.values(), (seat) => seat[axis]) as [number, number], [0, 1])
+  const [toX, toY] = [toShare('x'), toShare('y')]
+  return new Map(seats.entries().map(([name, { x, y }]) => [name, { x: toX(x), y: toY(y) }]))
+}
+
 test('over random runs, members move only when one is added, straight to their new seats, and keep their order', () => {
   const outcomes = new Set<string>()
   for (const seed of coveringSeeds(8)) {
@@ -54,13 +62,13 @@ test('over random runs, members move only when one is added, straight to their n
     )
     for (const [before, { seats, homes, isOpening }] of pairs(frames)) {
       expect([...seats.keys()].slice(0, before.seats.size)).toEqual([...before.seats.keys()])
-      // No one ends up in another member's seat.
+      // No one ends up in another member's seat on the ring, or moves as far as that on the screen.
+      const [oldPlaces, places] = [toPlacesOnRing(before.homes), toPlacesOnRing(homes)]
       for (const [name, old] of before.homes) {
-        const now = homes.get(name)!
-        expect(
-          least(before.homes.values(), (seat) => distance(seat, now)),
-          `seed ${seed}, ${name}`,
-        ).toBe(old)
+        const nearest = least(oldPlaces, ([, place]) => distance(place, places.get(name)!))
+        expect(nearest?.[0], `seed ${seed}`).toBe(name)
+        for (const other of before.homes.values().filter((seat) => seat !== old))
+          expect(distance(old, homes.get(name)!), `seed ${seed}, ${name}`).toBeLessThan(distance(old, other))
       }
       if (!isOpening) expect(seats, `seed ${seed}`).toEqual(homes)
       for (const [name, from] of before.seats)

@@ -64,10 +64,9 @@ export function coveredByNeed(name: Name, grid: LogGrid, context: DrawContext): 
     (one) => context.layout.positions.get(one)?.y,
   )
   const isCrossed = (y - from) * (y - to) < 0
-  return (
-    need.presence *
-    (name === need.leader ? need.hit : isCrossed ? Math.min(1, TAG_FADE_RATE * need.traveled) : 0)
-  )
+  const share = name === need.leader ? need.hit : isCrossed ? need.traveled : 0
+  // The block's text is gone before the need's can be read, and returns only after it.
+  return Math.min(1, TAG_FADE_RATE * share * need.presence)
 }
 
 export const unmetNeedPass: DrawPass = (context) => {

@@ -98,9 +98,7 @@ function findRoute(client: Name, to: Name, glyph: Box, context: DrawContext): Ro
 function findRowRoute(flight: Flight, to: Name, glyph: Box, context: DrawContext): Route | null {
   const [row, member] = [findRequestBox(flight, context), context.layout.positions.get(to)]
   if (row === undefined || member === undefined) return null
-  // The command is at the left of the row.
-  const command = inflateBox({ ...row, width: row.width / 2 }, -row.height / 4)
-  const origin = nearestPointInBox(command, member)
+  const origin = findRowOrigin(row, member)
   const control = findDetour(origin, member, glyph, context)
   return {
     origin,
@@ -112,20 +110,35 @@ function findRowRoute(flight: Flight, to: Name, glyph: Box, context: DrawContext
   }
 }
 
-/** Returns the control point of a curve from a request's row to a member that passes the other members, straight if it can. */
-function findDetour(from: Point, to: Point, glyph: Box, { layout, disc }: DrawContext): Point {
+/** Returns the point of a row's command, which is at its left, that is nearest to a member. */
+function findRowOrigin(row: Box, member: Point): Point {
+  return nearestPointInBox(inflateBox({ ...row, width: row.width / 2 }, -row.height / 4), member)
+}
+
+/**
+ * Returns the control point of a curve from a request's row to a member that passes the other members, straight if it can.
+ * All rows take the same kind of detour, so that a message stays on its side when a new request pushes its row up.
+ */
+function findDetour(origin: Point, to: Point, glyph: Box, { layout, disc }: DrawContext): Point {
   const centers = [...layout.positions.values()]
-  const middle = lerpPoint(from, to, 0.5)
   const hub = { x: mean(centers, ({ x }) => x) ?? 0, y: mean(centers, ({ y }) => y) ?? 0 }
-  const controls = [hub, lerpPoint(middle, hub, 2), { x: to.x, y: from.y }, { x: from.x, y: to.y }].filter(
-    (control) => distance(control, to) > disc.radius + glyph.width,
-  )
-  const measureIntrusion = (control: Point): number =>
+  const straight = (from: Point): Point => lerpPoint(from, to, 0.5)
+  const origins = layout.homes.requests.map((row) => findRowOrigin(row, to))
+  const detours = [
+    (): Point => hub,
+    (from: Point): Point => lerpPoint(straight(from), hub, 2),
+    (from: Point): Point => ({ x: to.x, y: from.y }),
+    (from: Point): Point => ({ x: from.x, y: to.y }),
+  ].filter((detour) => origins.every((from) => distance(detour(from), to) > disc.radius + glyph.width))
+  const measureIntrusion = (from: Point, control: Point): number =>
     sum(range(0.1, 1, 0.1), (share) => {
       const box = boxAround(pointOnCurve(from, control, to, share), glyph.width, glyph.height)
       return sum(centers, (center) =>
         center === to ? 0 : Math.max(0, circleOverlapDepth(box, center, disc.radius)),
       )
     })
-  return least([middle, ...controls], measureIntrusion) ?? middle
+  const best = least([straight, ...detours], (detour) =>
+    sum(origins, (from) => measureIntrusion(from, detour(from))),
+  )
+  return (best ?? straight)(origin)
 }
