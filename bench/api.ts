@@ -12,7 +12,7 @@ export function run(trial: Trial): Promise<void> {
     '`state`, `drawn` and `link`': '[etcdscope.state(), etcdscope.drawn(), etcdscope.link()]',
     '`step(-1)`': 'etcdscope.step(-1)',
     '`seek` to a time': `etcdscope.seek('${27 * scale}s')`,
-    '`seek` to a landmark': `etcdscope.seek('previous election')`,
+    '`seek` to an election': `etcdscope.seek('previous election')`,
     '`load({ recording })` and `seek`': `etcdscope.load({ recording: etcdscope.recording() }).then(() => etcdscope.seek('${60 * scale}s'))`,
   }
   return withPage(trial, async (page) => {

@@ -18,7 +18,7 @@ const LINK = { bytesPerMs: 200, roundTripMs: 150, sliceBytes: 8000 }
 
 const INPUT = 'First visit at 1.6 Mbit/s'
 const FIGURE_VISITS = [
-  ['The article plays', articlePath(ARTICLE_PAGE, 'en')],
+  ['The first figure of *How etcd works* plays', articlePath(ARTICLE_PAGE, 'en')],
   ['A demo plays', 'files/docs.html'],
 ] as const
 

@@ -53,7 +53,7 @@ async function measureImpatientClicks(page: Page, { browser, site, scale, group 
   await openUrl(page, `${site}#tour=0&play=1`)
   const [click, start] = [await aimAtWrite(page), await readRevision()]
   await clickWrite(click, 30 * scale)
-  await measure('Writes saved meanwhile', async () => (await readRevision()) - start, 'count')
+  await measure('Writes that commit during the clicking', async () => (await readRevision()) - start, 'count')
   // While the page is paused, all of its work is the click's.
   await page.evaluate('etcdscope.pause()')
   await waitForIdleBrowser(browser)
