@@ -55,12 +55,10 @@ test('act() runs each line to completion in virtual time and queues concurrent c
     page.act('etcdctl get a'),
   ])
   expect([leader.exit, put.stdout, get.stdout]).toEqual([0, 'OK\n', 'a\n1\n'])
-  expect(page.state().client.map(({ line }) => line)).toEqual([
-    'wait until leader',
-    'etcdctl put a 1',
-    'etcdctl get a',
-  ])
+  // A later line does not change a state that was read before it.
+  const { client } = page.state()
   expect((await page.act('frobnicate')).exit).toBe(2)
+  expect(client.map(({ line }) => line)).toEqual(['wait until leader', 'etcdctl put a 1', 'etcdctl get a'])
 })
 
 test('on() reports election and step events until the listener is removed', async () => {

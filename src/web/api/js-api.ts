@@ -338,7 +338,7 @@ export function buildApiStateSnapshot(session: Session, lines: readonly ClientLi
     rulesOff: getDisabledSafetyRules(config),
     ...(hasOwnRule(config) && { ownRules: getOwnRules(config) }),
     died: findFatalExits(state),
-    client: lines,
+    client: [...lines],
     playing: getTransport(session).isPlaying(),
     speed: state.playback.speed,
     lesson: source?.kind === 'lesson' ? source.id : null,
