@@ -6,6 +6,7 @@ import { BASELINE_EMS, estimateTextWidth } from '../graphics/text-width.ts'
 import { placeTitleButton, measureCloseUpPresence, type CloseUpLayout } from '../layout/close-up-layout.ts'
 import { statusTexts } from '../passes/members.ts'
 import { powerButtonMarks } from '../passes/power-button.ts'
+import { listRequestBoxes } from '../passes/requests.ts'
 import type { DrawContext, DrawPass } from '../shared/draw-context.ts'
 import { factLabel, fittingLabel } from '../storage/piece-marks.ts'
 import { dbCloseUpMarks } from './db/db-close-up.ts'
@@ -82,6 +83,8 @@ function titleMarks(closeUp: CloseUpLayout, context: DrawContext): readonly Mark
   if (view === undefined) return title
   const statuses = statusTexts(view, context)
   const width = estimateTextWidth(title[0]?.item?.text ?? '', size, WEIGHT.bold)
+  // A request's row is on the same line.
+  const end = Math.min(style.x + room, ...listRequestBoxes(context).map(({ x }) => x))
   const item = {
     kind: 'member',
     member,
@@ -92,7 +95,7 @@ function titleMarks(closeUp: CloseUpLayout, context: DrawContext): readonly Mark
     shapeMark(`member:${member}`, '', { item }),
     ...button,
     ...title,
-    ...fittingLabel('panel:status', statuses, room - width - size, {
+    ...fittingLabel('panel:status', statuses, end - style.x - width - size, {
       ...style,
       // It follows the title, because a recorded story has a link at the other end of this line.
       x: style.x + width + 0.75 * size,

@@ -97,7 +97,7 @@ function drawDot(
   const { dim, highlight, isDoomed } = styleOf(bar, picture)
   const [text, { height, inset }] = [String(row.main), dot]
   const measure = (size: number): number => estimateTextWidth(text, size, WEIGHT.bold, true)
-  const fitsCircle = (size: number): boolean => Math.hypot(measure(size), 0.8 * size) < height
+  const fitsCircle = (size: number): boolean => Math.hypot(measure(size), 0.8 * size) < height - 1
   const size = height >= 1.7 * font.body && fitsCircle(font.title) ? font.body : font.small
   const width = fitsCircle(size) ? height : measure(size) + 2 * TEXT_MARGIN
   const start = fitsCircle(size) ? inset : 0

@@ -171,6 +171,8 @@ function invertEasing(eased: number): number {
   return eased < 0.5 ? Math.cbrt(eased / 4) : 1 - Math.cbrt((1 - eased) / 4)
 }
 
+const EYE_HEIGHT = 14
+
 /** Draws a watch as an eye on its lane, after the last revision that it has seen, and sends its events to the note. */
 export function cursorMarks(cursor: LivePiece<'cursor'>, picture: RevisionsPicture): readonly Mark[] {
   const { id, watch, pose, exit } = cursor
@@ -194,7 +196,9 @@ export function cursorMarks(cursor: LivePiece<'cursor'>, picture: RevisionsPictu
     const from = { x: (bar?.pose.x ?? lane.pose.x) + TOKEN_MARGIN, y: lane.pose.y }
     return flyMarks(`${id}:event:${i}`, formatWrite(event, picture), from, progress, picture)
   })
-  return [...transformMarks(eye, { ...at, opacity: presenceOf(cursor) * presenceOf(lane) }), ...events]
+  // On a thin bar, its lower half must end above the bar's text.
+  const scale = clamp((lane.pose.height - picture.regions.font.small + 1) / EYE_HEIGHT, 0.5, 1)
+  return [...transformMarks(eye, { ...at, scale, opacity: presenceOf(cursor) * presenceOf(lane) }), ...events]
 }
 
 /** Draws a canceled watch as a crossed-out eye, at the compacted revision from which it wanted to start. */
