@@ -221,7 +221,11 @@ test.each(fuzzSeeds(6))(
     for (const { title, result, question, answer, rule } of await readRows(recording, sim.pos, LANGS)) {
       const rest = [title, result].reduce((text, known) => text.replace(toWords(known), ''), toWords(answer))
       expect.soft(rest.length, `${title}: ${answer}`).toBeGreaterThan(5)
-      for (const pattern of absent) expect.soft(`${question} ${answer} ${rule}`).not.toMatch(pattern)
+      // A fault may be aimed at a type of message that never occurs, and its question then names that type.
+      const asked = question.replaceAll(/Msg[A-Za-z]+/g, (type) =>
+        mentions(new RegExp(`"${type}"`)) ? '' : type,
+      )
+      for (const pattern of absent) expect.soft(`${asked} ${answer} ${rule}`).not.toMatch(pattern)
     }
   },
 )
