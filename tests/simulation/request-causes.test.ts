@@ -131,6 +131,15 @@ function listRepairs(cause: RequestCause, faults: Faults): readonly Input[] {
   }
 }
 
+/** Returns whether a run elects a leader by itself, but only after `RECOVERY_MS`. Where only one member can win, rivals may delay it. */
+function isElectionSlow(run: SeekableRun): boolean {
+  run.moveTo(posAtEndOfInstant(1000 * (STUCK_AT_MS + 60_000)))
+  const won = run
+    .listActivities()
+    .milestones.find(({ name, event }) => name === 'won' && event.at > 1000 * STUCK_AT_MS)
+  return won !== undefined && won.event.at > 1000 * (STUCK_AT_MS + RECOVERY_MS - 100)
+}
+
 test.each(MINOR_VERSIONS)(
   'on etcd %s, every request has a cause, and repairing what it blames ends it',
   (minor) => {
@@ -142,13 +151,16 @@ test.each(MINOR_VERSIONS)(
       const rng = Rng.fromSeed(seed).fork(minor)
       const names = ['n1', 'n2', 'n3', 'n4', 'n5'].slice(0, rng.pick([3, 5]))
       const { inputs, faults } = createScript(rng, names)
-      const play = (repairs: readonly Input[]) => {
+      const start = (repairs: readonly Input[]): SeekableRun => {
         const all = [...inputs, ...repairs.map((input): Timed => [STUCK_AT_MS + 1, input])]
         const recorded = all.map(([ms, input]) => ({ pos: posAtEndOfInstant(1000 * ms), input }))
-        const run = new SeekableRun(
+        return new SeekableRun(
           createTestRecording(recorded, names.length, seed, { release: defaultPatchRelease(minor) }),
           [],
         )
+      }
+      const play = (repairs: readonly Input[]) => {
+        const run = start(repairs)
         return (ms: number) => {
           run.moveTo(posAtEndOfInstant(1000 * ms))
           const { sim, history } = run
@@ -201,7 +213,8 @@ test.each(MINOR_VERSIONS)(
           const now = find(ms)
           hasChanged = JSON.stringify(now.cause) !== JSON.stringify(cause)
         }
-        if (!hasChanged) report(one, `outlasts the repair, with ${[...faults.keys()].join(', ')}`)
+        if (!hasChanged && !(cause.blocker?.kind === 'no-leader' && isElectionSlow(start([]))))
+          report(one, `outlasts the repair, with ${[...faults.keys()].join(', ')}`)
       }
     }
     expect([...problems]).toEqual([])
