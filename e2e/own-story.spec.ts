@@ -84,17 +84,39 @@ test('a story that has loaded just out of view prints its title, not an unplayed
   await expect(page.locator('etcd-scope iframe')).toBeHidden()
 })
 
+/** Tells the player that this text has a still, by wrapping its script as `etcdscope embed` does. */
+async function declareStill(page: Page, text: string): Promise<void> {
+  const stills = JSON.stringify({ [hashStory(text)]: 'stills/en/demo-election.svg' })
+  await page.route(/etcd-scope\.js$/, async (route) => {
+    const response = await route.fetch()
+    await route.fulfill({ response, body: `(function(OWN_STILLS){${await response.text()}\n})(${stills})` })
+  })
+}
+
+test('a story that has played prints its <img>, unless that was drawn for another text', async ({
+  page,
+  site,
+}) => {
+  const text = formatStory('n1 dies.')
+  await declareStill(page, text)
+  const image = `<img src="${site}stills/en/demo-election.svg" alt="An outage">`
+  for (const body of [text, formatStory('n1 has died.')]) {
+    await page.emulateMedia({ media: 'screen' })
+    await serveStory(page, { body })
+    await openHostPage(page, site, FIGURE.replace('></', `>${image}</`))
+    await expectLive(page.locator('etcd-scope'))
+    await page.emulateMedia({ media: 'print' })
+    await expect(page.locator('etcd-scope > img')).toBeVisible({ visible: body === text })
+    await expect(page.locator('etcd-scope iframe')).toBeVisible({ visible: body !== text })
+  }
+})
+
 test('a story shows the still that was drawn for its text, and none after an edit', async ({
   page,
   site,
 }) => {
   const text = formatStory('n1 dies.')
-  const stills = JSON.stringify({ [hashStory(text)]: 'stills/en/demo-election.svg' })
-  // `etcdscope embed` wraps the script like this.
-  await page.route(/etcd-scope\.js$/, async (route) => {
-    const response = await route.fetch()
-    await route.fulfill({ response, body: `(function(OWN_STILLS){${await response.text()}\n})(${stills})` })
-  })
+  await declareStill(page, text)
   await serveStory(page, { body: text.replaceAll('\n', '\r\n') })
   await openHostPage(page, site, `<hr>${FIGURE}`)
   await expect(page.locator('#still img')).toHaveAttribute('src', `${site}stills/en/demo-election.svg`)

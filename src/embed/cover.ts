@@ -182,8 +182,8 @@ export class Cover {
   #addStill({ url, title }: CoverStill): void {
     const own = this.#root.host.querySelector('img,svg')
     const hasOwn = own !== null
-    // An author's own story may have outgrown its `<img>`.
-    const mayBeStale = hasOwn && this.#root.host.hasAttribute('src')
+    // An author's own story may have outgrown its `<img>`, unless that is the still of its current text.
+    const mayBeStale = hasOwn && this.#root.host.hasAttribute('src') && (own as HTMLImageElement).src !== url
     if (hasOwn || url !== null) this.#box.dataset.hasStill = mayBeStale ? 'pasted' : 'current'
     this.#opening.replaceChildren()
     if (own instanceof HTMLImageElement) this.#addOpening(own.src, own.alt)
