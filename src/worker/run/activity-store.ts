@@ -32,8 +32,15 @@ export class ActivityStore {
       const requests = needsRequests(milestone.event)
         ? listDecidedRequests(milestone.event, (world ??= getWorld()), this.milestones, findStatus)
         : []
+      const { event, status } = milestone
+      const isBlocked =
+        event.kind === 'client-sent' &&
+        status !== undefined &&
+        rank !== 'background' &&
+        isRequestBlocked(event.request, (world ??= getWorld()))
       this.milestones.push({
         ...milestone,
+        ...(isBlocked && { isBlocked }),
         ...(summary && { summary }),
         ...(requests.length > 0 && { requests }),
       })
@@ -74,4 +81,11 @@ export class ActivityStore {
       partitionPoint(this.tallies, (tally) => comparePos(tally, pos) <= 0),
     ]
   }
+}
+
+function isRequestBlocked(request: number, { clients }: World): boolean {
+  const obstacle = clients
+    .flatMap(({ requests }) => requests)
+    .find((one) => one.request === request)?.obstacle
+  return obstacle !== undefined && obstacle.kind !== 'no-leader'
 }

@@ -5,9 +5,7 @@ import { p, partsToPlainText, type RichTextPart } from '../../../i18n/text-part.
 import { followsReply, isAtInput, type Milestone } from '../../../model/activities/activity.ts'
 import { hasWhyCard } from '../../../model/events/event-display.ts'
 import type { TraceEvent } from '../../../model/events/trace.ts'
-import { getAvailability } from '../../../model/frames/consequence.ts'
 import { getOpenedMemberOfView } from '../../../model/frames/storage.ts'
-import type { World } from '../../../model/frames/world.ts'
 import { instantOf, type PlayheadTime } from '../../../model/playhead-time.ts'
 import { comparePos, START_POS, type Pos, type SimMicros } from '../../../model/position.ts'
 import { findTopMilestone } from '../../../playback/milestone-timing.ts'
@@ -146,7 +144,9 @@ function describeCue(
 ): FrameCaption | null {
   const { at, pacing, moment, isPaused } = frame
   const isStage = rank === 'stage' || rank === 'opening'
-  if (isStage && !isReplayed && isBlockedFromTheStart(state, moment.world)) return null
+  // The obstacle says more than the stages of a request that was blocked when it was sent.
+  if (isStage && !isReplayed && state.subject === 'request' && activity.milestones[0].isBlocked === true)
+    return null
   if (state.subject === 'request' && at >= to && hasRoomForState(to, frame)) return null
   const isOld = pacing.viewMs(at) - pacing.viewMs(to) > NEWS_MS
   if (isOld && !(hasActed && !isStage && state.subject === 'hint')) return null
@@ -168,16 +168,6 @@ function describeCue(
       : p`${outline.title} ${outline.line}`
   const caption = toCaption(milestone, parts, frame)
   return caption && { ...caption, isStage: isStage && !isPaused }
-}
-
-/** Returns whether a request's obstacle was there when it was sent. A missing leader only decides its fate on the way, unless none can be elected. */
-function isBlockedFromTheStart({ subject, facts }: FrameCaption, world: World): boolean {
-  return (
-    subject === 'request' &&
-    facts.kind === 'request' &&
-    (!['no-leader', 'proposal-lost'].includes(facts.obstacle.kind) ||
-      getAvailability(world).state === 'no-quorum')
-  )
 }
 
 /** Returns whether a state's headline can be read between a time and the next cue with words. */
