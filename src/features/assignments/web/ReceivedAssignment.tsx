@@ -125,7 +125,6 @@ export function AssignmentBriefStrip({ onBegin }: { readonly onBegin: () => void
   return (
     <EditorStatusStrip
       headline={<AuthorProse prose={context.story?.steps[0]?.headline} context={context} />}
-      detail={t('thenSolved')}
       note={t('waits')}
     >
       <PrimaryButton

@@ -19,7 +19,6 @@ const authoring = {
   goal: 'Goal',
   youHave: 'You have',
   everything: 'the stage with its tools, and a console',
-  thenSolved: 'Then it is solved.',
   waits: 'Time is paused until you begin.',
   begin: 'Begin',
   clockStarts: 'the clock starts',

@@ -16,7 +16,6 @@ const authoring: Catalog<'authoring'> = {
   goal: '目标',
   youHave: '你可以用',
   everything: '画面上的各种工具，还有控制台',
-  thenSolved: '做到就算解决。',
   waits: '你开始之前，时间不会走。',
   begin: '开始',
   clockStarts: '开始计时',
