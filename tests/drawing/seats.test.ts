@@ -41,7 +41,7 @@ function toPlacesOnRing(seats: ReadonlyMap<string, Point>): ReadonlyMap<string, 
   const toShare = (axis: keyof Point) =>
     scaleLinear(extent(seats.values(), (seat) => seat[axis]) as [number, number], [0, 1])
   const [toX, toY] = [toShare('x'), toShare('y')]
-  return new Map(seats.entries().map(([name, { x, y }]) => [name, { x: toX(x), y: toY(y) }]))
+  return new Map([...seats].map(([name, { x, y }]) => [name, { x: toX(x), y: toY(y) }]))
 }
 
 test('over random runs, members move only when one is added, straight to their new seats, and keep their order', () => {
@@ -67,7 +67,7 @@ test('over random runs, members move only when one is added, straight to their n
       for (const [name, old] of before.homes) {
         const nearest = least(oldPlaces, ([, place]) => distance(place, places.get(name)!))
         expect(nearest?.[0], `seed ${seed}`).toBe(name)
-        for (const other of before.homes.values().filter((seat) => seat !== old))
+        for (const other of [...before.homes.values()].filter((seat) => seat !== old))
           expect(distance(old, homes.get(name)!), `seed ${seed}, ${name}`).toBeLessThan(distance(old, other))
       }
       if (!isOpening) expect(seats, `seed ${seed}`).toEqual(homes)
