@@ -121,7 +121,7 @@ export const MILESTONES = {
   'append-rejected': { kind: 'restart', rank: 'news', hold: 2.5, motion: 0.6, span: 20, round: 10 },
   // A new member's first rejection, which is no surprise.
   'log-empty': { kind: 'restart', rank: 'stage', hold: 0.7, motion: 0.9, span: 20 },
-  'entries-sent': { kind: 'restart', rank: 'background', motion: 2.4, span: 20 },
+  'entries-sent': { kind: 'restart', rank: 'background', motion: 2, span: 20 },
 
   alarm: { kind: 'storage', rank: 'news', motion: 2.3 },
   defragmenting: { kind: 'storage', rank: 'news', motion: 1.7, views: CLUSTER },

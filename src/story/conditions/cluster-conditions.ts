@@ -287,7 +287,8 @@ const REST: readonly StoryClusterCondition[] = [
   },
   {
     pattern: 'no disk is tampered with',
-    means: 'No fsync has reported success without writing, and no member’s files were imported, corrupted or replaced',
+    means:
+      'No fsync has reported success without writing, and no member’s files were imported, corrupted or replaced',
     example: 'no disk is tampered with',
     test: ({ moment }) => !moment.hasTamperedDisk,
   },
