@@ -43,7 +43,8 @@ export function findBlocker(member: MemberView, need: LeaderNeed, world: World):
     paused === undefined ? blame('no-leader') : { kind: 'peer-paused', member: name, peer: paused.name }
   if (leader === undefined) {
     const followed = findHeardLeader(member, world)
-    if (followed !== undefined) return blame('stuck-leader', followed.name)
+    // A leader that has removed itself lacks no majority. It is about to stop, and the others need a new one.
+    if (followed?.isVoter === true) return blame('stuck-leader', followed.name)
     // A vote needs an fsync too.
     const slow = world.members.filter(
       (one) => one.status === 'running' && one.disk.fsyncMicros > SLOW_VOTE_TICKS * one.tickMicros,
