@@ -156,7 +156,7 @@ export class WorkerHost {
   /** Runs the next slice of a request. Later messages wait until it has ended, so that all are handled in order. */
   private runSlice(message: RequestMessage<WorkerRequest>, work: SlicedWork<Outcome>): void {
     const { id, request } = message
-    const slice = this.canceled === id ? ({ done: true, value: CANCELED } as const) : work.next()
+    const slice = this.canceled === id ? work.return(CANCELED) : work.next()
     if (slice.done === true) {
       this.respond(id, slice.value)
       return this.handleQueued()
@@ -216,8 +216,12 @@ export class WorkerHost {
         return ok(null)
       case 'catch-up':
         return this.catchUp(run, message.to)
-      case 'seek':
-        return this.seekInSlices(run, message.to)
+      case 'seek': {
+        const { to, cancelsTo } = message
+        const isFar =
+          to.kind === 'pos' && to.pos.at > run.reach.at && run.live === null && !run.isTooLate(to.pos)
+        return isFar && cancelsTo !== undefined ? this.seekFar(run, to.pos, cancelsTo) : this.seek(run, to)
+      }
       case 'pick-request':
         run.pick(message.span)
         return this.postReset('seek')
@@ -280,10 +284,21 @@ export class WorkerHost {
     return ok(run)
   }
 
-  private *seekInSlices(run: SeekableRun, target: SeekTarget): SlicedWork<WorkerResult<'seek'>> {
-    if (target.kind === 'pos' && run.live === null && !run.isTooLate(target.pos))
-      yield* extendReachInSlices(run, run.clamp(target.pos).at)
-    return this.seek(run, target)
+  /** Seeks beyond the run's reach. Canceling forgets what has been simulated, so that no undo repeats it, and resets to `from`. */
+  private *seekFar(run: SeekableRun, to: Pos, from: Pos): SlicedWork<WorkerResult<'seek'>> {
+    const { reach } = run
+    let isCanceled = true
+    this.readAhead.suspend()
+    try {
+      yield* extendReachInSlices(run, run.clamp(to).at)
+      isCanceled = false
+    } finally {
+      if (isCanceled) {
+        run.fork(reach, run.recording)
+        this.seek(run, { kind: 'pos', pos: from })
+      }
+    }
+    return this.seek(run, { kind: 'pos', pos: to })
   }
 
   private seek(run: SeekableRun, target: SeekTarget): WorkerResult<'seek'> {

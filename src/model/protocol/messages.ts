@@ -125,7 +125,8 @@ export interface RunCommands {
    * Reports the storage of the `opened` member from now on, or of none, and paces playback for that view. The worker resets to `at`.
    */
   'open-member': { request: { at: Pos; opened: OpenedMember | null }; response: Pos }
-  seek: { request: { to: SeekTarget; grain: SimMicros }; response: Pos }
+  /** With `cancelsTo`, a seek far ahead reports its progress, and canceling it resets the page to that position. */
+  seek: { request: { to: SeekTarget; grain: SimMicros; cancelsTo?: Pos | undefined }; response: Pos }
   /**
    * Seeks to just before a remote client's request, and paces and draws it as if it were isolated. That lasts until the
    * next pick or a change of the run.

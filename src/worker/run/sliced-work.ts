@@ -3,7 +3,7 @@ import { type Pos, posAtEndOfInstant, type SimMicros } from '../../model/positio
 import type { Simulation } from '../../sim/cluster/simulation.ts'
 import type { SeekableRun } from './seekable-run.ts'
 
-/** Yields the fraction that is done after each slice. It may be dropped at any of them, so it changes nothing before its last. */
+/** Yields the fraction that is done after each slice. It may be canceled at any of them, so it changes nothing before its last, or else undoes that in a `finally`. */
 export type SlicedWork<T> = Generator<number, T, void>
 
 /** Simulation steps per slice, and the simulated time between two counts of them. */
@@ -25,27 +25,12 @@ export function* advanceInSlices(
   }
 }
 
-/** The steps per slice when every slice must also return to where the run was. */
-const EXCURSION_STEPS = 5 * SLICE_STEPS
-
-/**
- * Simulates a displayed run as far as `end`, or until its memory is full. Between slices the run is back where it was, so that
- * its frames go on from there if the work is dropped.
- */
+/** Simulates a run beyond its reach until shortly before `end`, or until its memory is full. */
 export function* extendReachInSlices(run: SeekableRun, end: SimMicros): SlicedWork<void> {
   const start = run.reach.at
-  let at = start
-  const hasMore = (): boolean => at + STRIDE < end && run.memoryFullAt === null
-  while (hasMore()) {
-    const here = run.sim.pos
-    run.moveTo(run.reach)
-    const lastStep = run.sim.steps + EXCURSION_STEPS
-    for (at = Math.max(at, run.reach.at); hasMore() && run.sim.steps < lastStep; at += STRIDE)
-      run.advance(posAtEndOfInstant(at + STRIDE))
-    if (!hasMore()) return
-    run.moveTo(here)
-    yield (at - start) / (end - start)
-  }
+  run.moveTo(run.reach)
+  for (let at = start + STRIDE; at < end && run.memoryFullAt === null; at += STRIDE)
+    yield* scaleProgress(advanceInSlices(run, posAtEndOfInstant(at), end), -start / (end - start), 1)
 }
 
 /** Makes some work the part of a larger one that lies between two fractions. */

@@ -42,7 +42,7 @@ test.each(['act', 'all'] as const)('lock=%s blocks every user action that change
   expect((await guarded.runLine('crash n1', false)).exit).toBe(2)
   expect(inner.traceHash()).toBe(hash)
   expect(inner.modes.getSnapshot().value).toMatchObject({ form: 'closed' })
-  expect(inner.store.getState().playback.current.reason).not.toBe('user-hold')
+  expect(inner.store.getState().playback.currentSpeed.reason).not.toBe('user-hold')
   expect(inner.store.getState().notice?.tone).toBe('error')
 })
 

@@ -10,7 +10,7 @@ export function createPlayheadHandlers(parts: SessionParts) {
   const seek = async (to: Pos): Promise<void> => {
     const pos =
       comparePos(to, START_POS) === 0 || isMidInstant(to.at) ? posAtEndOfInstant(instantOf(to.at)) : to
-    if (!frames.jump(pos)) await run.seek({ kind: 'pos', pos })
+    if (!frames.jump(pos)) await run.seek({ kind: 'pos', pos }, frames.currentPos())
     frames.seekPhase(to.at)
   }
   const scrub = (at: PlayheadTime): Promise<void> => seek(posAtEndOfInstant(Math.max(0, at)))

@@ -99,8 +99,9 @@ export class WorkerRunManager {
     return response.ok
   }
 
-  async seek(to: SeekTarget): Promise<WorkerResult<'seek'>> {
-    return this.reportIfError(await this.client.request({ kind: 'seek', to, grain: 0 }))
+  /** @param cancelsTo If given, the reader can cancel a seek far ahead, and returns to this position. */
+  async seek(to: SeekTarget, cancelsTo?: Pos): Promise<WorkerResult<'seek'>> {
+    return this.reportIfError(await this.client.request({ kind: 'seek', to, grain: 0, cancelsTo }))
   }
 
   /**
