@@ -41,6 +41,14 @@ describe.each([
     )
     expect(missed.map(({ title }) => title)).toEqual([])
   })
+
+  test('a page’s title opens it at its start', () => {
+    const late = [...readGuide(lang).cards.values()].filter(({ name, title }) => {
+      const hit = SEARCHES[lang](title).hits.find(({ kind, id }) => kind === 'page' && id === name)
+      return hit?.kind === 'page' && hit.passage > 0
+    })
+    expect(late.map(({ title }) => title)).toEqual([])
+  })
 })
 
 test('the text of a story is searched, but its script is not', () => {
@@ -55,7 +63,7 @@ test('an unfinished word and a typo still match', () => {
   expect(en('leder election')[0]).toBe('page leader-election')
 })
 
-test('a short word is neither completed nor corrected', () => {
+test('a short word is no match for a longer or a similar one', () => {
   expect(SEARCHES.en('AP').hits).toEqual([])
   expect(en('quorum AP majority')).toEqual(en('quorum majority'))
   expect(en('CAS')).toEqual([])

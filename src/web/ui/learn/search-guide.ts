@@ -107,7 +107,9 @@ export function createGuideSearch(
     const matches = paragraphIndex.search(query)
     const hits = [...ranked].slice(0, MAX_HITS).map((document) => {
       // A story that is found by its title opens at its start.
-      const isStart = results.some((result) => result.id === document && isTitleMatch(result))
+      const isStart =
+        named.some(({ id }) => id === document) ||
+        results.some((result) => result.id === document && isTitleMatch(result))
       const all = byDocument.get(document) ?? []
       const own = all.filter(({ target }) => !isStart || target === all[0]?.target)
       const match = matches.find(({ id }) => own.some((one) => one.id === id))
@@ -197,7 +199,7 @@ function createIndex(
   return index
 }
 
-/** Returns whether the title has as many of the query's terms as the whole passage. */
+/** Returns whether the title has as many of the query's terms as the whole document. */
 function isTitleMatch({ match, queryTerms }: SearchResult): boolean {
   return Object.values(match).filter((fields) => fields.includes('title')).length >= queryTerms.length
 }
