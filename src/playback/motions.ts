@@ -94,7 +94,7 @@ const MOTIONS: { readonly [View in InsideView]: { readonly [Name in MotionName]?
   wal: {
     written: { phases: ['write'], minHoldMs: 2200 },
     overwritten: { phases: ['write'], minHoldMs: 3500 },
-    synced: { phases: [], minHoldMs: 1400 },
+    synced: { phases: [], minHoldMs: 2300 },
     'wal-cut': { phases: ['write', 'full', 'close', 'rotate'] },
     'snapshot-saved': { phases: ['db', 'sweep', 'flag', 'release'] },
     purged: { phases: ['timer', 'purge', 'closeUp'] },

@@ -180,7 +180,7 @@ export const MILESTONES = {
   overwritten: INSIDE,
   written: INSIDE,
   'vote-written': { ...INSIDE, inside: ['wal'], maxCues: 1 },
-  synced: { ...INSIDE, motion: 1 },
+  synced: INSIDE,
   'db-committed': INSIDE,
   'pages-freed': { ...INSIDE, inside: ['db'] },
 
