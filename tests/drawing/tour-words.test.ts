@@ -159,7 +159,7 @@ test.for([0, 700])(
       // The crown stays until a caption explains its loss.
       if (caption === 'stranded' || caption === 'two-leaders')
         expect(members.find(({ name }) => name === member)?.role).toBe('leader')
-      const isPaused = session.store.getState().playback.current.reason === 'paused'
+      const isPaused = session.store.getState().playback.currentSpeed.reason === 'paused'
       if ((action !== null || isPaused) && now.ms >= now.neededMs + thinkMs) {
         await follow()
         // A click acts at once.

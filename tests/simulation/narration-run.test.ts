@@ -124,7 +124,7 @@ test('a hold can be sought by its phase, and resuming from its rested instant sk
   await until(() => session.clock().limit > at + 1)
   for (const ms of [0, 200, 400]) session.frame(ms)
   expect(session.clock().at).toBeCloseTo(at + 0.75, 3)
-  expect(session.store.getState().playback.current.reason).toBe('event-hold')
+  expect(session.store.getState().playback.currentSpeed.reason).toBe('event-hold')
   expect(computeCaption(session, 'en').event).toBe(paused.event)
 
   session.pause()

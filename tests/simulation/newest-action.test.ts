@@ -71,6 +71,7 @@ test.for([
   ['an addition changes the quorum just after a crash', 5204],
   ['an added member starts just after a partition', 5250],
   ['a write without a majority is forwarded to a leader that is down', 771333],
+  ['a read waits briefly for a new leader’s first commit', 1065353456],
 ] as const)('no true caption is cut short when %s', async ([, seed]) => {
   expect((await playImpatiently(seed)).cutShort).toEqual([])
 })

@@ -213,7 +213,10 @@ test.each(MINOR_VERSIONS)(
           const now = find(ms)
           hasChanged = JSON.stringify(now.cause) !== JSON.stringify(cause)
         }
-        if (!hasChanged && !(cause.blocker?.kind === 'no-leader' && isElectionSlow(start([]))))
+        if (
+          !hasChanged &&
+          !(cause.blocker?.kind === 'no-leader' && isElectionSlow(start(listRepairs(cause, faults))))
+        )
           report(one, `outlasts the repair, with ${[...faults.keys()].join(', ')}`)
       }
     }

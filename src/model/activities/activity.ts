@@ -19,8 +19,8 @@ export interface Milestone {
   readonly cause: Pos | null
   /** The status of a request's activity, if this milestone changes it. */
   readonly status?: ActivityStatus
-  /** Set on the sending of a request that a fault already blocks. A missing leader is none, because one may be elected in time. */
-  readonly isBlocked?: true
+  /** Set on the sending of a request that a fault already blocks. A missing leader does not count, because one may be elected in time. */
+  readonly isBlockedAtSend?: true
   /** For a campaign, the first candidate of the members that have campaigned or voted together. Their tries share a row. */
   readonly side?: Name
   /** The facts for its caption, if that says more than the event's own. */

@@ -33,14 +33,14 @@ export class ActivityStore {
         ? listDecidedRequests(milestone.event, (world ??= getWorld()), this.milestones, findStatus)
         : []
       const { event, status } = milestone
-      const isBlocked =
+      const isBlockedAtSend =
         event.kind === 'client-sent' &&
         status !== undefined &&
         rank !== 'background' &&
         isRequestBlocked(event.request, (world ??= getWorld()))
       this.milestones.push({
         ...milestone,
-        ...(isBlocked && { isBlocked }),
+        ...(isBlockedAtSend && { isBlockedAtSend }),
         ...(summary && { summary }),
         ...(requests.length > 0 && { requests }),
       })

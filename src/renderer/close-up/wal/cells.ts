@@ -35,7 +35,7 @@ const TORN_RECORD_FALL: Interval = { from: 0.5, to: 1 }
 /** The part of a replay in which the cells are read, and the share that an entry then takes to reach the Raft log. */
 const READING: Interval = { from: 0.05, to: 0.8 }
 const RISE_SHARE = 0.2
-/** Reading this many cells takes all of `READING`. Fewer are read at the same pace, and so sooner. */
+/** Reading this many cells takes all of `READING`. Fewer are read at the same speed, and so sooner. */
 const LONG_REPLAY = 8
 const LARGE_ENTRY_BYTES = 150
 

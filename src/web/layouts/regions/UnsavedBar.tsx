@@ -7,7 +7,7 @@ import { downloadBlob } from '../../ui/kit/files.ts'
 import { useT } from '../../ui/kit/use-t.ts'
 import styles from './UnsavedBar.module.css'
 
-/** A bar above the page while some work cannot be stored. It offers the latest unsaved item of each kind as a file. */
+/** A bar above the page while a run or a draft cannot be stored. It offers the latest unsaved item of each kind as a file. */
 export function UnsavedBar() {
   const t = useT('shell')
   const { items } = useStore(unsavedItems)

@@ -107,12 +107,12 @@ export const RUNS: KeptKind<KeptRun> = {
     new File([JSON.stringify(recordingToJson(recording))], 'cluster.json', { type: 'application/json' }),
 }
 
-/** Lists the storage keys of all kept runs but the latest, in the order in which they make room for other work. */
+/** Lists the storage keys of all kept runs but the latest, in the order in which they make room for other items. */
 export function listOldRunKeys(scope: StorageScope): readonly string[] {
   return sortByWorth(readStoredItems(RUNS, scope).slice(1))
 }
 
-/** Returns the keys of runs that are listed newest first: those with the least of the reader's work first, and then the oldest. */
+/** Returns the keys of runs that are listed newest first: those with the least done in them first, and then the oldest. */
 function sortByWorth(runs: readonly { readonly key: string; readonly value: KeptRun }[]): readonly string[] {
   return runs
     .toReversed()

@@ -9,7 +9,7 @@ import {
   type StorageScope,
 } from '../store/browser-storage.ts'
 
-/** One kind of the reader's work, such as runs or drafts. */
+/** One kind of kept item, such as runs or drafts. */
 export interface KeptKind<T> {
   /** Part of each storage key. */
   readonly name: string
@@ -59,7 +59,7 @@ export function createKeptId(): string {
 
 /**
  * Keeps the last few items of one kind. A tab owns its items, in sessionStorage, and writes a copy of each to localStorage
- * for later tabs. Those read the copies but continue under keys of their own, so tabs never overwrite each other's work.
+ * for later tabs. Those read the copies but continue under keys of their own, so tabs never overwrite each other's items.
  */
 export class KeptStore<T> {
   private readonly kind: KeptKind<T>

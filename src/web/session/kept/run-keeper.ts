@@ -160,7 +160,7 @@ export class RunKeeper {
     const isOtherSetup =
       run.recording !== null && before.recording !== null && !hasSameSetup(run.recording, before.recording)
     const losesWork = (hasActions(before) && !hasActions(run)) || (kept.whatIf !== undefined && isOtherSetup)
-    // A loaded run must not be saved over the work that it has replaced, or that the reader has canceled opening.
+    // A loaded run must not be saved over the kept run that it has replaced, or that the reader has canceled opening.
     if (reason === 'load' && (losesWork || before.recording === null))
       this.name(createKeptId(), kept.origin === 'own' || kept.origin === 'link' ? 'new' : kept.origin)
     this.save()
@@ -191,7 +191,7 @@ export class RunKeeper {
     return this.runs.listOwn().find(isOwn) ?? this.runs.listOthers().find(isOwn)
   }
 
-  /** Lists the runs with the reader's work in them, newest first, except the one on screen. */
+  /** Lists the runs in which the reader has acted, newest first, except the one on screen. */
   listRecent(): readonly Saved<KeptRun>[] {
     const { id } = this.parts.store.getState().kept
     return [...this.runs.listOwn(), ...this.runs.listOthers()]

@@ -103,13 +103,13 @@ export class Pacer {
   publish(): void {
     const { playback } = this.deps.store.getState()
     const current = this.displayedSpeed()
-    if (current.reason !== playback.current.reason || current.speed !== playback.current.speed)
-      this.deps.store.setState({ playback: { ...playback, current } })
+    if (current.reason !== playback.currentSpeed.reason || current.speed !== playback.currentSpeed.speed)
+      this.deps.store.setState({ playback: { ...playback, currentSpeed: current } })
   }
 
   /** Publishes a few times per second, and whenever a hold begins or ends. Called in every animation frame. */
   publishIfDue(nowMs: number): void {
-    const wasHolding = this.deps.store.getState().playback.current.reason === 'event-hold'
+    const wasHolding = this.deps.store.getState().playback.currentSpeed.reason === 'event-hold'
     const isHolding = this.runningSpeed().reason === 'event-hold'
     if (nowMs - this.publishedAtMs < PUBLISH_EVERY_MS && isHolding === wasHolding) return
     this.publishedAtMs = nowMs

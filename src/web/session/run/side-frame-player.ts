@@ -63,7 +63,7 @@ export class SideFramePlayer extends FramePlayer {
   }
 
   protected override speed(): number {
-    const { speed, reason } = this.main.store.getState().playback.current
+    const { speed, reason } = this.main.store.getState().playback.currentSpeed
     return reason === 'event-hold' ? 0 : speed || IDLE_SPEED
   }
 }

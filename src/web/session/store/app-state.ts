@@ -170,7 +170,7 @@ interface PlaybackState {
    * Current speed and the reason for it, updated about five times per second. `user-hold` means playback is waiting for the
    * user, and `event-hold` that it has stopped briefly at a milestone.
    */
-  readonly current: CurrentSpeed
+  readonly currentSpeed: CurrentSpeed
 }
 
 export type ThemeSetting = 'light' | 'dark' | 'auto'

@@ -24,7 +24,7 @@ export function createInitialAppState(
     visit: 0,
     run: { ...EMPTY_RUN_STATE, isLive },
     moment: null,
-    playback: { speed, current: { speed: 0, reason: 'paused' } },
+    playback: { speed, currentSpeed: { speed: 0, reason: 'paused' } },
     view: { ...DEFAULT_VIEW_STATE, ...view },
     status: { kind: 'loading' },
     isOpeningUrl: false,

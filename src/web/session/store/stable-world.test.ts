@@ -67,7 +67,7 @@ test('during playback, the coarse world follows roles at once and logs once per 
   const show = (at: number, over: Partial<MemberView>, reason = 'idle') =>
     select({
       moment: { pos: { at, seq: 0 }, world: world([member('n1', over)]) },
-      playback: { current: { speed: 1, reason } },
+      playback: { currentSpeed: { speed: 1, reason } },
       run: { epoch: 1 },
     } as never)?.members[0]
   expect(show(0, { commit: 1 })).toMatchObject({ commit: 1 })

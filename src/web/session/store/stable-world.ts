@@ -72,8 +72,8 @@ export function createCoarseWorldSelector(): (
     const { world, pos } = moment
     const period = `${run.epoch} ${Math.floor(pos.at / COARSE_MICROS)}`
     if (
-      playback.current.speed === 0 ||
-      playback.current.reason === 'paused' ||
+      playback.currentSpeed.speed === 0 ||
+      playback.currentSpeed.reason === 'paused' ||
       kept?.period !== period ||
       (world !== checked && !isEqualIgnoring(LOG_FIELDS, outline(kept.world), outline(world), 6))
     )

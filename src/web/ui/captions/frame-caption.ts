@@ -145,7 +145,12 @@ function describeCue(
   const { at, pacing, moment, isPaused } = frame
   const isStage = rank === 'stage' || rank === 'opening'
   // The obstacle says more than the stages of a request that was blocked when it was sent.
-  if (isStage && !isReplayed && state.subject === 'request' && activity.milestones[0].isBlocked === true)
+  if (
+    isStage &&
+    !isReplayed &&
+    state.subject === 'request' &&
+    activity.milestones[0].isBlockedAtSend === true
+  )
     return null
   if (state.subject === 'request' && at >= to && hasRoomForState(to, frame)) return null
   const isOld = pacing.viewMs(at) - pacing.viewMs(to) > NEWS_MS

@@ -31,7 +31,7 @@ export function Card({
   const t = useT()
   const session = useSession()
   // On a phone, the card covers the play button, which says this elsewhere.
-  const isHeld = useApp(({ playback }) => playback.current.reason === 'user-hold')
+  const isHeld = useApp(({ playback }) => playback.currentSpeed.reason === 'user-hold')
   const isHandheld = useMediaQuery(HANDHELD_MEDIA_QUERY)
   return (
     <section className={styles.card} aria-label={label} data-focus-successor={focusSuccessor}>

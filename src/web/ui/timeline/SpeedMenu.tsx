@@ -135,7 +135,7 @@ function SpeedRow() {
 /** Says what the Auto speed is doing with time just now. */
 function SpeedLine() {
   const t = useT('timeline')
-  const { speed, reason } = useApp(({ playback }) => playback.current)
+  const { speed, reason } = useApp(({ playback }) => playback.currentSpeed)
   return reason === 'fixed' ? null : (
     <p className={styles.reason}>
       {t(`speed ${REASON_WORDS[reason] ?? 'slowed'}`, { speed: formatPlaybackSpeed(speed) })}
