@@ -184,11 +184,11 @@ export class Cover {
     const hasOwn = own !== null
     // An author's own story may have outgrown its `<img>`, unless that is the still of its current text.
     const mayBeStale = hasOwn && this.#root.host.hasAttribute('src') && (own as HTMLImageElement).src !== url
-    if (hasOwn || url !== null) this.#box.dataset.hasStill = mayBeStale ? 'pasted' : 'current'
+    if (hasOwn || url !== null) this.#box.dataset.hasStill = mayBeStale ? '' : 'current'
     this.#opening.replaceChildren()
     if (own instanceof HTMLImageElement) this.#addOpening(own.src, own.alt)
-    else if (!hasOwn && url !== null) this.#addOpening(url, title)
     if (hasOwn || url === null) return
+    this.#addOpening(url, title)
     const image = create('img', { loading: 'lazy', alt: title, src: url })
     image.onerror = () => {
       image.remove()
