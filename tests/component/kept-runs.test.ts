@@ -387,7 +387,7 @@ test('work after a canceled reload does not overwrite the run that was loading',
 test('a seek far ahead shows its progress, and the run plays on from where it was if that is canceled', async () => {
   const [page, other] = [await openCrashedRun('n3'), await openCrashedRun('n3')]
   const release = page.holdWorker('request')
-  const seeking = page.api.seek('30m').catch((error: Error) => error.message)
+  const seeking = page.api.seek('30m').catch(String)
   await page.runFor(100)
   expect(page.getByRole('progressbar', { name: 'Simulating the run…' })).toBeVisible()
   await clickButton(page, 'Cancel')

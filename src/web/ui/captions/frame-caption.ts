@@ -96,6 +96,19 @@ export function describeFrame(frame: CaptionFrame, lang: Lang): FrameCaption {
   // The reason why a request waits says more than that it was sent.
   if (stop !== undefined && !(stop.event.kind === 'client-sent' && subject === 'request'))
     return toCaption(stop, explainMilestone(stop, frame, lang), frame) ?? state
+  // The obstacle of a request that was blocked when it was sent says more than any stage, its own or an election's.
+  const isBlocked = ({ event, isBlockedAtSend }: Milestone): boolean =>
+    isBlockedAtSend === true &&
+    event.kind === 'client-sent' &&
+    facts.kind === 'request' &&
+    event.request === facts.request
+  if (
+    subject === 'request' &&
+    latest?.isReplayed === false &&
+    isStageCue(latest) &&
+    milestones.some(isBlocked)
+  )
+    return state
   return (latest && describeCue(latest, state, action !== undefined, frame, lang)) ?? state
 }
 
@@ -136,22 +149,15 @@ function findLatestCue({ pacing, moment }: CaptionFrame, after: Pos): Cue | unde
 
 /** Returns a cue's caption, or null once the state has more to say. */
 function describeCue(
-  { milestone, activity, rank, from, to, holdMs, isReplayed }: Cue,
+  cue: Cue,
   state: FrameCaption,
   hasActed: boolean,
   frame: CaptionFrame,
   lang: Lang,
 ): FrameCaption | null {
   const { at, pacing, moment, isPaused } = frame
-  const isStage = rank === 'stage' || rank === 'opening'
-  // The obstacle says more than the stages of a request that was blocked when it was sent.
-  if (
-    isStage &&
-    !isReplayed &&
-    state.subject === 'request' &&
-    activity.milestones[0].isBlockedAtSend === true
-  )
-    return null
+  const { milestone, activity, from, to, holdMs } = cue
+  const isStage = isStageCue(cue)
   if (state.subject === 'request' && at >= to && hasRoomForState(to, frame)) return null
   const isOld = pacing.viewMs(at) - pacing.viewMs(to) > NEWS_MS
   if (isOld && !(hasActed && !isStage && state.subject === 'hint')) return null
@@ -173,6 +179,10 @@ function describeCue(
       : p`${outline.title} ${outline.line}`
   const caption = toCaption(milestone, parts, frame)
   return caption && { ...caption, isStage: isStage && !isPaused }
+}
+
+function isStageCue({ rank }: Cue): boolean {
+  return rank === 'stage' || rank === 'opening'
 }
 
 /** Returns whether a state's headline can be read between a time and the next cue with words. */
