@@ -94,7 +94,7 @@ const MOTIONS: { readonly [View in InsideView]: { readonly [Name in MotionName]?
   wal: {
     written: { phases: ['write'], minHoldMs: 2200 },
     overwritten: { phases: ['write'], minHoldMs: 3500 },
-    synced: { phases: [], minHoldMs: 2300 },
+    synced: { phases: [], minHoldMs: 2200 },
     'wal-cut': { phases: ['write', 'full', 'close', 'rotate'] },
     'snapshot-saved': { phases: ['db', 'sweep', 'flag', 'release'] },
     purged: { phases: ['timer', 'purge', 'closeUp'] },
@@ -106,10 +106,10 @@ const MOTIONS: { readonly [View in InsideView]: { readonly [Name in MotionName]?
   revisions: {
     applied: { phases: ['open', 'arrive', 'tick', 'store'] },
     'object-written': { phases: ['open', 'send', 'call', 'drop', 'tick'] },
-    'object-response': { phases: ['call', 'reply'], minHoldMs: 2300 },
+    'object-response': { phases: ['call', 'reply'], minHoldMs: 2200 },
     'snapshot-restored': { phases: ['discard', 'swap', 'restore', 'rebuild'], minHoldMs: 4500 },
     'memory-lost': { phases: ['crash'], minHoldMs: 3000 },
-    stopped: { phases: ['crash'], minHoldMs: 2300 },
+    stopped: { phases: ['crash'], minHoldMs: 2200 },
     replayed: { phases: ['open', 'rebuild'], minHoldMs: 3000 },
     'read-served': { phases: ['read', 'pick', 'answer'], minHoldMs: 4500 },
     'rows-compacted': { phases: ['sweep', 'fall', 'close'], minHoldMs: 5000 },
