@@ -106,10 +106,10 @@ const MOTIONS: { readonly [View in InsideView]: { readonly [Name in MotionName]?
   revisions: {
     applied: { phases: ['open', 'arrive', 'tick', 'store'] },
     'object-written': { phases: ['open', 'send', 'call', 'drop', 'tick'] },
-    'object-response': { phases: ['call', 'reply'], minHoldMs: 2200 },
+    'object-response': { phases: ['call', 'reply'], minHoldMs: 2300 },
     'snapshot-restored': { phases: ['discard', 'swap', 'restore', 'rebuild'], minHoldMs: 4500 },
     'memory-lost': { phases: ['crash'], minHoldMs: 3000 },
-    stopped: { phases: ['crash'], minHoldMs: 2200 },
+    stopped: { phases: ['crash'], minHoldMs: 2300 },
     replayed: { phases: ['open', 'rebuild'], minHoldMs: 3000 },
     'read-served': { phases: ['read', 'pick', 'answer'], minHoldMs: 4500 },
     'rows-compacted': { phases: ['sweep', 'fall', 'close'], minHoldMs: 5000 },
