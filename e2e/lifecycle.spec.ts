@@ -81,7 +81,12 @@ test('a figure keeps its frame and the reader’s actions, and needs no worker o
   const [changed, watched] = figures as [Locator, Locator]
   await locateFrame(changed).getByRole('button', { name: 'Pause' }).waitFor()
   // A step pauses at an exact position. Between two events, `at` depends on how the playhead got there.
-  await changed.evaluate((element: EtcdScopeElement) => element.act('crash n1').then(() => element.step()))
+  await changed.evaluate(async (element: EtcdScopeElement) => {
+    // Only one event follows the crash, and playback could pass it before the step.
+    await element.pause()
+    await element.act('crash n1')
+    await element.step()
+  })
   const { at, traceHash, members } = await readFigureState(changed)
   const frame = await changed.locator('iframe').elementHandle()
   await watched.evaluate((element: EtcdScopeElement) => element.load({ lesson: 'heartbeats' }))
